@@ -695,7 +695,8 @@ export const COMMANDS: readonly Command[] = [
   },
   {
     usage: "capacity <file>",
-    describe: "Find the largest load, or the fewest servers, at which all budgets are met",
+    describe:
+      "Show what each component needs, and find what to buy, or the largest load at which all budgets are met",
     readsInput: true,
     inputs: ["file"],
     declare: (parser) =>
@@ -714,6 +715,11 @@ export const COMMANDS: readonly Command[] = [
             "Traffic to make a capacity plan for: 1.5 (times today's), or 120k/s (in the busiest second) [default: the scenario's plan]",
           ),
         )
+        .option("full", {
+          type: "boolean",
+          describe:
+            "Go on after a plan's recommendation, even if runs are long: to the other options, today's limit, the next bottleneck and a change of design",
+        })
         .options(WINDOW_OPTIONS)
         .option(
           "runs",

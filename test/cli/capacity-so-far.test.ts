@@ -1,9 +1,10 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { Executor } from "../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../src/analysis/execute/in-process.ts";
+import type { TaskOutcome } from "../../src/analysis/execute/task.ts";
 import { main } from "../../src/cli/main.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
@@ -41,9 +42,6 @@ function plan(
   return { ended, terminal, path, text: (name: string) => readFileSync(path(name), "utf8") };
 }
 
-/** One run of today's system and five of an ample one measure the demand. */
-const AFTER_FIRST_PAGE = 8;
-
 /** Runs that take 10 s each on the terminal's clock. Ctrl-C is pressed as the run with this number begins. */
 const slowRuns =
   (interruptAt = Number.POSITIVE_INFINITY) =>
@@ -61,19 +59,16 @@ const slowRuns =
     };
   };
 
-test("After the runs that measure the demand, the early page has it. The finished plan replaces that page.", async () => {
-  const stopped = plan("stopped", slowRuns(AFTER_FIRST_PAGE));
+test("Before the first run, the sheet is printed, and the early page has it with the estimate. The finished plan replaces that page.", async () => {
+  const stopped = plan("stopped", slowRuns(1));
   expect(await stopped.ended).toBe(130);
   expect(stopped.terminal.printed.stderr.split(stopped.path("so-far.html"))).toHaveLength(3);
   expect(["report.html", "capacity.json"].filter((name) => existsSync(stopped.path(name)))).toEqual([]);
+  // 30 requests a second need 4.2 cores.
+  expect(stopped.terminal.printed.stdout).toMatch(/web, cores +4\.2 +2 +210\s%/);
   const body = stopped.text("so-far.html").split("<body>")[1] ?? "";
-  // 30 requests a second need 3 cores without their extras.
-  expect(body).toMatch(/Servers of web<td[^>]*>[34]<td[^>]*>2<td[^>]*>\+[12]/);
-  expect(body).not.toContain("EUR");
-
-  const later = plan("stopped", slowRuns(30));
-  expect(await later.ended).toBe(130);
-  expect(later.text("so-far.html")).toContain("EUR/month");
+  expect(body).toMatch(/<td[^>]*>4\.2<td[^>]*>2</);
+  expect(body).toContain("EUR/month");
 
   const finished = plan("stopped", slowRuns());
   await finished.ended;
@@ -86,33 +81,40 @@ test("After the runs that measure the demand, the early page has it. The finishe
 test("The early page names its search and the plan's peak, and warns of a period without that peak.", async () => {
   const withSpike = SHOP.replace("{rate: 10/s}", "{rate: 4/s}, {from: 15s, to: 18s, rate: 6/s}");
   const pageWith = async (...options: string[]) => {
-    const stopped = plan(`period-${options.length}`, slowRuns(AFTER_FIRST_PAGE), withSpike, options);
+    const stopped = plan(`period-${options.length}`, slowRuns(1), withSpike, options);
     await stopped.ended;
     return stopped.text("so-far.html").replaceAll("\u00a0", " ");
   };
   const [part, whole] = [await pageWith("--set", "services.web.threads=30", "--to", "12s"), await pageWith()];
   expect(part).toContain("--set services.web.threads=30 --to 12s");
-  expect([part, whole].map((page) => page.includes("<em>30 requests/s"))).toEqual([true, true]);
+  expect([part, whole].map((page) => page.includes("planned 30 requests/s"))).toEqual([true, true]);
   expect([part, whole].map((page) => page.includes("of the peak traffic"))).toEqual([true, false]);
 });
 
-test("A search that is interrupted before its first page leaves no page of an earlier search.", async () => {
-  const earlier = plan("twice", slowRuns(AFTER_FIRST_PAGE));
-  await earlier.ended;
-  expect(existsSync(earlier.path("so-far.html"))).toBe(true);
-  await plan("twice", slowRuns(1), SHOP.replace("plan: 3", "plan: 4")).ended;
-  expect(existsSync(earlier.path("so-far.html"))).toBe(false);
+test("A stopped plan leaves neither the early page nor the scenarios of an earlier plan.", async () => {
+  const scenarios = () =>
+    readdirSync(folder, { recursive: true }).filter((name) => /twice.*\.yaml$/.test(`${name}`));
+  await plan("twice", inProcess).ended;
+  expect(scenarios()).not.toEqual([]);
+  const stopped = plan("twice", slowRuns(1), SHOP.replace("plan: 3", "plan: 4"));
+  await stopped.ended;
+  expect(scenarios()).toEqual([]);
+  expect(stopped.text("so-far.html").match(/planned (\d+)/)?.[1]).toBe("40");
 });
 
-test("A quick plan has no early page, and its result does not depend on the order in which its stages get workers.", async () => {
-  const inTurn = plan("in-turn", inProcess);
+test("The result of a plan does not depend on the order in which its stages get workers.", async () => {
+  const inTurn = plan("in-turn", inProcess, SHOP, ["--full"]);
   await inTurn.ended;
-  expect(inTurn.terminal.printed.stderr).not.toContain("so-far.html");
   // Each list has a worker of its own at once, so today's limit ends before the recommendation.
-  const atOnce = plan("at-once", () => ({
-    execute: (tasks, { yieldsTo: _, ...options } = {}) => inProcess().execute(tasks, options),
-    close: async () => {},
-  }));
+  const atOnce = plan(
+    "at-once",
+    () => ({
+      execute: (tasks, { yieldsTo: _, ...options } = {}) => inProcess().execute(tasks, options),
+      close: async () => {},
+    }),
+    SHOP,
+    ["--full"],
+  );
   await atOnce.ended;
   const { order } = capacityResultSchema.parse(JSON.parse(inTurn.text("capacity.json")));
   expect(order?.choices.flatMap(({ purposes }) => purposes)).toEqual(
@@ -153,29 +155,62 @@ test.each([
   },
 );
 
-const WITH_OUTAGE = `version: 1
-name: shop
-defaults: neutral
-run: {to: 20s, drain: 5s}
-client: {retries: 0}
-traffic: {page: {background: [{rate: 100/s}]}}
-requests: {page: {does: [call: web]}}
-services: {web: {servers: 1, threads: 200, cores: CORES, does: [logic: 10ms, call: bank]}}
-partners: {bank: {serviceTime: 5ms}}
-faults: [{kind: grayPartner, partner: bank, failures: 50%, at: 5s, for: 5s}]
-budgets: [{id: up, figure: availability, min: 99%}]
-plan: 3
-`;
-
-test.each([
-  [4, false],
-  [2, true],
-])("The early page marks only a full component as the bottleneck: %i cores.", async (cores, isMarked) => {
-  const stopped = plan(
-    `cores-${cores}`,
-    slowRuns(AFTER_FIRST_PAGE),
-    WITH_OUTAGE.replace("CORES", `${cores}`),
-  );
-  await stopped.ended;
-  expect(stopped.text("so-far.html").includes(">bottleneck<")).toBe(isMarked);
+test("A passing purchase has the exit code 0, although today's system misses its budget at any load.", async () => {
+  const fault = "faults=[{kind: loseServers, service: web, servers: 2, at: 5s, for: 10s}]";
+  const search = plan("fault", inProcess, SHOP, [
+    "--set",
+    fault,
+    "--set",
+    "budgets=[{id: up, figure: availability, min: 80%}]",
+    "--plan",
+    "1.1",
+  ]);
+  expect(await search.ended).toBe(0);
+  const { proven, sheet } = capacityResultSchema.parse(JSON.parse(search.text("capacity.json")));
+  expect([proven, search.text("sheet.csv").trim().split("\n").length]).toEqual([
+    null,
+    (sheet?.rows.length ?? 0) + 1,
+  ]);
 });
+
+test("A conditional purchase has the exit code 1, and is not written as recommended.", async () => {
+  const withBank = `${SHOP.replace("logic: 100ms,", "logic: 100ms, call: bank,")}partners: {bank: {serviceTime: 5ms, limit: 20/s, whenFull: refuse}}`;
+  const search = plan("conditional", inProcess, withBank, [
+    "--set",
+    "budgets=[{id: up, figure: availability, min: 90%}]",
+  ]);
+  expect(await search.ended).toBe(1);
+  expect(readdirSync(search.path("")).filter((name) => name.endsWith(".yaml"))).toEqual([
+    "shop-not-passed.yaml",
+  ]);
+});
+
+/** Each run reports a million events. */
+function asIfLong(): Executor {
+  const executor = inProcess();
+  const lengthened = (outcome: TaskOutcome): TaskOutcome =>
+    outcome.kind === "done" && outcome.result !== undefined
+      ? { ...outcome, result: JSON.stringify({ ...JSON.parse(outcome.result), events: 1e6 }) }
+      : outcome;
+  return {
+    close: executor.close,
+    execute: async (tasks, options = {}) => {
+      const onOutcome = (outcome: TaskOutcome, task: number) =>
+        options.onOutcome?.(lengthened(outcome), task);
+      return (await executor.execute(tasks, { ...options, onOutcome })).map(lengthened);
+    },
+  };
+}
+
+test.each([false, true])(
+  "With long runs, a plan ends with its recommendation, unless it has --full: %s",
+  async (isFull) => {
+    const options = isFull ? ["--full"] : [];
+    const search = plan(`long-${options.length}`, asIfLong, SHOP, options);
+    expect(await search.ended).toBe(0);
+    const result = capacityResultSchema.parse(JSON.parse(search.text("capacity.json")));
+    expect([result.status, result.curve !== undefined, result.order?.hasAllOptions]).toEqual(
+      isFull ? ["found", true, true] : ["not searched", false, undefined],
+    );
+  },
+);

@@ -9,6 +9,8 @@ import type { Result } from "../../result/result.ts";
 import type { MissPeriod } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { pathOfGoal } from "./goal-path.ts";
 import { NEARLY, partName, resourceId, waitingResources } from "./parts-full.ts";
 
 interface Suspect {
@@ -16,11 +18,17 @@ interface Suspect {
   readonly busy: number;
 }
 
-/** The components behind a budget that a run missed; none if the run has no rows for that miss. */
-export function bottlenecksOfMiss(result: Result, goal: string): Bottleneck[] {
+/** The resources behind a budget that a run missed; none if the run has no rows for that miss. */
+export function suspectsOfMiss(scenario: Scenario, result: Result, goal: string): Suspect[] {
   const { periods = [] } = result.goals?.find(({ id }) => id === goal)?.miss ?? {};
-  const named = periods.flatMap((period) => namedIn(result, period));
-  const suspects = named.length > 0 ? named : periods.flatMap((period) => busiestIn(result, period));
+  const isOnPath = pathOfGoal(scenario, result, goal);
+  const named = periods.flatMap((period) => namedIn(result, period)).filter(({ load }) => isOnPath(load));
+  return named.length > 0 ? named : periods.flatMap((period) => busiestIn(result, period, isOnPath));
+}
+
+/** The components of these resources. */
+export function bottlenecksOfMiss(scenario: Scenario, result: Result, goal: string): Bottleneck[] {
+  const suspects = suspectsOfMiss(scenario, result, goal);
   return groups(suspects, (suspect) => partName(result, suspect)).map(([part, same]) => {
     const [region, ...others] = new Set(same.map(({ load }) => regionOf(result, load)));
     return {
@@ -71,13 +79,17 @@ function namedIn(result: Result, { when, full = [], behind }: MissPeriod): Suspe
 }
 
 /** The component with the busiest window, of those that requests wait for. A brief saturation can cause a long miss. */
-function busiestIn(result: Result, { when, behind }: MissPeriod): Suspect[] {
+function busiestIn(
+  result: Result,
+  { when, behind }: MissPeriod,
+  isOnPath: (load: PartLoad) => boolean,
+): Suspect[] {
   if (behind !== undefined || when?.requests === undefined) return [];
   const isInPeriod = windowsIn(result, when);
   const isWorking = workingIn(result, when);
   const busiest = greatest(
     partLoads(result)
-      .filter((load) => load.kind.mayLag === undefined && isWorking(load))
+      .filter((load) => load.kind.mayLag === undefined && isWorking(load) && isOnPath(load))
       .map((load) => ({
         load,
         busy: Math.min(

@@ -28,6 +28,7 @@ interface Purchase {
 
 interface Run {
   readonly point: Curve["points"][number];
+  readonly scenario: Scenario;
   readonly result: Result;
 }
 
@@ -107,15 +108,15 @@ async function runAt({ trials, limits }: SearchContext, load: number): Promise<R
   const values = budgetValues(runs);
   // "Untested" counts as met, because one seed may have too few samples for a budget.
   if (state !== "met" && state !== "untested")
-    return { point: { load, verdict: state, goals, values }, result };
+    return { point: { load, verdict: state, goals, values }, scenario, result };
   const verdict = hasHiddenOverload(scenario, result) ? "overloaded" : "met";
-  return { point: { load, verdict, goals: [], values }, result };
+  return { point: { load, verdict, goals: [], values }, scenario, result };
 }
 
 /** The nearly saturated components behind those missed budgets of a run that one component does not explain. */
-function bottlenecksBesides(component: string, { point, result }: Run): string[] {
+function bottlenecksBesides(component: string, { point, scenario, result }: Run): string[] {
   const names = point.goals
-    .map((goal) => bottlenecksOfMiss(result, goal))
+    .map((goal) => bottlenecksOfMiss(scenario, result, goal))
     .filter((bottlenecks) => bottlenecks.every(({ part }) => part !== component))
     .flat()
     .filter(({ busy }) => busy >= NEARLY)
@@ -133,8 +134,10 @@ function busiestComponent(runs: readonly Run[], startRun: Run): Curve["busiest"]
   );
   const isNewlySaturated = (name: string) =>
     atStart?.get(name)?.busy !== 1 && byRun.some((components) => components.get(name)?.busy === 1);
-  const [{ point, result }] = runs as [Run];
-  const bottlenecks = point.goals.flatMap((goal) => bottlenecksOfMiss(result, goal)).map(({ part }) => part);
+  const [{ point, scenario, result }] = runs as [Run];
+  const bottlenecks = point.goals
+    .flatMap((goal) => bottlenecksOfMiss(scenario, result, goal))
+    .map(({ part }) => part);
   const [busiest] = sort(
     byRun[0] ?? [],
     ([name]) => (bottlenecks.includes(name) ? 0 : 1),

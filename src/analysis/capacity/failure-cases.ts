@@ -1,4 +1,5 @@
 import { greatest, groups, max, sort, sum } from "d3-array";
+import { oncePer } from "../../result/once-per.ts";
 import { allFailures, type Failure, failuresNamed } from "../../scenario/failures/catalogue.ts";
 import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
@@ -21,16 +22,22 @@ export interface FailureCase {
 }
 
 /** The failures that must be survived; without any, the loss of each campus, or else of one server of each service. */
-export function failureCases(scenario: Scenario): FailureCase[] {
-  const required = requiredFailures(scenario).filter(({ rule, accepted }) => rule === "survive" && !accepted);
-  if (required.length > 0)
-    return groups(required, ({ failure: { group, like, mode } }) => `${group}/${like[0]}/${mode}`).map(
-      ([, rows]) => caseOf((rows[0] as RequiredFailure).failure, rows),
-    );
+export const failureCases = oncePer((scenario: Scenario): FailureCase[] => {
+  const required = requiredCases(scenario);
+  if (required.length > 0) return required;
   const all = allFailures(scenario);
   const campuses = campusLosses(scenario, all);
   return (campuses.length > 0 ? campuses : failuresNamed(all, "server/*/down")).map((failure) =>
     caseOf(failure),
+  );
+});
+
+/** The failures that `failures.survive` names. */
+export function requiredCases(scenario: Scenario): FailureCase[] {
+  if (scenario.failures === undefined) return [];
+  const required = requiredFailures(scenario).filter(({ rule, accepted }) => rule === "survive" && !accepted);
+  return groups(required, ({ failure: { group, like, mode } }) => `${group}/${like[0]}/${mode}`).map(
+    ([, rows]) => caseOf((rows[0] as RequiredFailure).failure, rows),
   );
 }
 

@@ -139,14 +139,13 @@ function sizeOf(
 function wordsOfLever(scenario: Scenario, result: Result, lever: SizeParameter): Required<SizeWords> {
   const { name, size, what, one = what } = lever;
   if (name === undefined) return { what, one };
-  if (size.keys[0] === "services.*.servers") return serverWords(result, name);
+  if (size.keys[0] === "services.*.servers") return serversOfLabel(partLabel(result, name));
   const words = wordsOfSize(size, hasOnlyCustomRequests(scenario) && scenario.sets.count === 1);
   return mapWords(words, (text) => withName(text, name, (part) => partLabel(result, part)));
 }
 
 /** "servers of shop", or the scenario's own word for the service if that is "web servers". */
-export function serverWords(result: Result, service: string): Required<SizeWords> {
-  const label = partLabel(result, service);
+export function serversOfLabel(label: string): Required<SizeWords> {
   return label.endsWith("servers")
     ? { what: label, one: label.replace(/\bservers$/, "server") }
     : units("server", ` of ${label}`);

@@ -162,8 +162,9 @@ async function bottlenecksOf(
     // The result of the first seed is at hand, while another seed needs a new run.
     const run = runs[excessOfRun(0) > 0 ? 0 : worstIndex];
     if (run !== undefined && excessOfRun(worstIndex) > 0) {
-      const result = await trials.on([], [run.seed]).result(overridesOf([LOAD], tested.span.texts(load)));
-      return bottlenecksOfMiss(result, budget.id);
+      const overrides = overridesOf([LOAD], tested.span.texts(load));
+      const result = await trials.on([], [run.seed]).result(overrides);
+      return bottlenecksOfMiss(trials.scenarioAt(overrides) as Scenario, result, budget.id);
     }
   }
   return [];

@@ -2,6 +2,7 @@ import { exclusionText } from "../../findings/capacity/exclusion-words.ts";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { BudgetValues } from "../../result/capacity/curve.ts";
+import type { Sheet } from "../../result/capacity/sheet.ts";
 import type { System } from "../../result/capacity/system.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
@@ -41,6 +42,10 @@ export interface SearchContext {
   readonly flags: readonly string[];
   /** The command of this search, without its ranges. */
   readonly command: string;
+  /** Whether a capacity plan has to find all its options, today's limit and a change of design, however long that takes. */
+  readonly isFull?: boolean;
+  /** The sizing sheet for the load that the search is about. */
+  readonly sheet?: Sheet | undefined;
   /** Returns the planned load, given the scenario's load. */
   readonly plan?: ((own: System["own"]) => number) | undefined;
 }

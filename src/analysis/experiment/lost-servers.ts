@@ -30,7 +30,7 @@ const cachedPlaces = remember<ReturnType<typeof serverPlaces>>(16);
 function placesOf(scenario: Scenario, failure: Failure) {
   const { run, regions, sets, services } = scenario;
   const withFailure = { ...scenario, faults: faultsSchema.parse(faultsAt(failure, "0s")) };
-  const k = Math.min(run.scale, coarsestScale(withFailure));
+  const k = run.scale === 1 ? 1 : Math.min(run.scale, coarsestScale(withFailure));
   return cachedPlaces(JSON.stringify([k, regions, sets.count, sets.in, services]), () =>
     serverPlaces(withFailure, k),
   );

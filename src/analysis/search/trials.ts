@@ -11,6 +11,7 @@ import { letSignalsIn } from "../../run/advance.ts";
 import { Interrupted } from "../../run/interrupted.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { InputError } from "../../scenario/input-error.ts";
+import type { PlannedRuns } from "../../scenario/scale/run-cost.ts";
 import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Executor } from "../execute/executor.ts";
@@ -37,8 +38,10 @@ interface TrialsOptions {
   readonly onFinding?: (finding: string, isFinal?: boolean) => void;
   /** Takes the names of the stage that a capacity plan is in, and of those that follow. */
   readonly onStages?: (names: readonly string[]) => void;
-  /** Called when a capacity plan has finished a run. */
-  readonly onRun?: () => void;
+  /** Takes the estimate of a capacity plan before its first run, and a forecast of its runs. */
+  readonly onEstimate?: (plan: PlanSoFar, plannedRuns: () => PlannedRuns[]) => Promise<void>;
+  /** Takes the sizes of a capacity plan's purchase as soon as its check has ended. */
+  readonly onChecked?: (sizes: Overrides, isRecommended: boolean) => Promise<void>;
   /** Takes what a capacity plan knows so far. */
   readonly onSoFar?: (plan: PlanSoFar) => void;
   /** Maximum number of runs; default unlimited. Beyond it, only stored runs are used. */

@@ -1,3 +1,4 @@
+import { LOAD } from "../../result/capacity/axis.ts";
 import { unitNameAt } from "../../scenario/reference/key-list.ts";
 import { parseRange, type Range } from "../../scenario/units/range.ts";
 import { unitOfNumber } from "../../scenario/units/unit.ts";
@@ -27,7 +28,9 @@ export function parseAxis(text: string): Axis {
     items: items.map((item) => {
       // Other values, such as the path of a file, may have two dots, too.
       if (!item.includes("..") || /^[[{]|\.\.[/\\]/.test(item)) return item;
-      const range = parseRange(item, unitOfNumber(unitNameAt(path) ?? ""));
+      // Listing all keys takes a quarter of a second, which the sizing sheet of every `capacity` would wait for.
+      const unit = path === LOAD ? "factor" : unitNameAt(path);
+      const range = parseRange(item, unitOfNumber(unit ?? ""));
       if (range !== undefined && "why" in range) throw new RangeError(`found "${item}": ${range.why}`);
       return range ?? item;
     }),

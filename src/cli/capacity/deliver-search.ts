@@ -7,6 +7,7 @@ import { type LimitRun, renderCapacity } from "../../report/capacity/capacity-re
 import { renderMix } from "../../report/capacity/mix-report.ts";
 import { type CapacityResult, capacityResultSchema } from "../../result/capacity/capacity-result.ts";
 import { type MixResult, mixResultSchema } from "../../result/capacity/mix-result.ts";
+import { sheetTable } from "../../result/csv/sheet.ts";
 import { sweepTables } from "../../result/csv/sweep.ts";
 import { csvText } from "../../result/csv/table.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
@@ -31,7 +32,7 @@ interface SearchDocuments {
   readonly page: string;
   /** The text for a terminal, with the lines that name the files. */
   readonly linesWith: (footer: readonly string[]) => readonly string[];
-  /** See `runsOfBetterAnswer`. */
+  /** The runs of `betterAnswer`. */
   readonly betterRuns: number | undefined;
 }
 
@@ -42,8 +43,10 @@ export async function deliverCapacity(
   delivery: Delivery,
 ): Promise<void> {
   const { folder, scenarios } = delivery;
-  const betterRuns = await runsOfBetterAnswer(folder, found);
-  const result = betterRuns === undefined ? await withScenarios(found, scenarios) : found;
+  const better = (await betterAnswer(folder, found)) as CapacityResult | undefined;
+  // A plan has withdrawn the scenarios of the answer that stays, so they are written again.
+  const written = await withScenarios(better ?? found, scenarios);
+  const [result, betterRuns] = better ? [found, better.runs] : [written, undefined];
   const linesWith = (footer: readonly string[]) => capacityLines(result, footer, scenarios.shortened);
   await deliver({ result, page: renderCapacity(result, run), linesWith, betterRuns }, delivery);
 }
@@ -61,7 +64,7 @@ async function withScenarios(result: CapacityResult, scenarios: ScenarioWriter):
 
 /** Writes the cheapest mix that was found, its tables and its page, and prints it. */
 export async function deliverMix(result: MixResult, delivery: Delivery): Promise<void> {
-  const betterRuns = await runsOfBetterAnswer(delivery.folder, result);
+  const betterRuns = (await betterAnswer(delivery.folder, result))?.runs;
   if (betterRuns === undefined) await delivery.scenarios.removeEarlier();
   const linesWith = (footer: readonly string[]) => [...mixLines(result), "", ...footer];
   await deliver({ result, page: renderMix(result), linesWith, betterRuns }, delivery);
@@ -75,11 +78,11 @@ const rangesOf = (result: CapacityResult | MixResult) =>
     ? result.axes
     : [result.axis, result.from, result.to, result.order?.load, result.order?.reserve];
 
-/** The number of runs of the answer already in the folder, if it answers the same question with more runs; otherwise undefined. */
-async function runsOfBetterAnswer(
+/** The answer already in the folder, if it answers the same question with more runs; otherwise undefined. */
+async function betterAnswer(
   folder: string,
   result: CapacityResult | MixResult,
-): Promise<number | undefined> {
+): Promise<CapacityResult | MixResult | undefined> {
   const { runs, tested } = result;
   const read = parseJson(await readFile(join(folder, fileOf(result)), "utf8").catch(() => ""));
   const schema = "axes" in result ? mixResultSchema : capacityResultSchema;
@@ -91,7 +94,7 @@ async function runsOfBetterAnswer(
     ({ scenario }) => scenario === tested.plan.points[0]?.scenario,
   );
   return isSameScenario && questionOf(rangesOf(data), data.tested) === questionOf(rangesOf(result), tested)
-    ? data.runs
+    ? data
     : undefined;
 }
 
@@ -104,7 +107,10 @@ async function deliver(
   const files: OutputFile[] = [
     { name: file, text: () => document },
     { name: "report.html", text: () => page },
-    ...sweepTables(result.tested).map((table) => ({ name: table.file, text: () => csvText(table) })),
+    ...[...sweepTables(result.tested), ...(result.sheet ? [sheetTable(result.sheet)] : [])].map((table) => ({
+      name: table.file,
+      text: () => csvText(table),
+    })),
   ];
   if (betterRuns === undefined) await writeFiles(folder, files);
   const wrote =

@@ -1,6 +1,7 @@
 import { findLimit } from "../../analysis/capacity/find-limit.ts";
 import { findLoad } from "../../analysis/capacity/find-load.ts";
 import { inputDoubt } from "../../analysis/capacity/input-doubt.ts";
+import { withMeasured } from "../../analysis/capacity/measured-sheet.ts";
 import { findMix, type PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
 import { atMostWork, inWholeWorkRange } from "../../analysis/capacity/most-work.ts";
 import { withOrder } from "../../analysis/capacity/order/with-order.ts";
@@ -8,19 +9,26 @@ import { runAtLimit } from "../../analysis/capacity/run-at-limit.ts";
 import type { SearchContext } from "../../analysis/capacity/trying.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import { Trials } from "../../analysis/search/trials.ts";
+import { isSameLoad } from "../../findings/capacity/loads.ts";
 import { ambiguityOf } from "../../result/capacity/ambiguity.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { isGateUndecided } from "../../result/capacity/exclusion.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import { caseResultOf, isConfirmed, missesGate, type Order } from "../../result/capacity/order.ts";
+import type { Sheet } from "../../result/capacity/sheet.ts";
+import type { Overrides } from "../../result/override-path.ts";
+import { withoutUndefined } from "../../result/without-undefined.ts";
 import { notesOnScale } from "../../scenario/scale/scale-notes.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import type { Context } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import type { FolderStore } from "../files/run-store.ts";
 import { ScenarioWriter } from "../files/scenario-writer.ts";
+import { printCost } from "../print-notes.ts";
 import type { SearchRunsContext } from "../with-runs.ts";
-import { type Delivery, deliverCapacity, deliverMix } from "./deliver-search.ts";
+import type { Delivery } from "./deliver-search.ts";
+import { printEstimate } from "./early-results.ts";
 import { overridesAt, type Ranges } from "./ranges.ts";
 import type { CapacitySearch } from "./read-search.ts";
 import { SoFarFile } from "./so-far-file.ts";
@@ -36,6 +44,8 @@ export async function findCapacity(
   const { terminal } = context;
   const soFar = new SoFarFile(folder, terminal, context.isQuiet ? undefined : endProgress);
   await soFar.remove();
+  const newWriter = () =>
+    new ScenarioWriter({ kind: "capacity", file: subject.file, overrides: setup.overrides, folder }, context);
   const trials = new Trials(setup, {
     version: buildVersion(),
     store,
@@ -44,7 +54,17 @@ export async function findCapacity(
     onFinding,
     onStages: (names) => beginStages(names.map((name) => ({ name }))),
     onSoFar: soFar.update,
-    onRun: soFar.update,
+    async onEstimate(plan, plannedRuns) {
+      endProgress();
+      await printEstimate(plan, terminal, asJson);
+      // If this plan is stopped, the purchase of an earlier one must not pass for its result.
+      await Promise.all([soFar.written, newWriter().removeEarlier()]);
+      if (!context.isQuiet) await printCost(subject.file, plannedRuns(), context);
+    },
+    async onChecked(sizes, isRecommended) {
+      if (sizes.length > 0)
+        await newWriter().write(isRecommended ? "recommended" : "not-passed", sizes, "the checked option");
+    },
   });
   const searching: SearchContext = { ...search.terms, trials };
   const running =
@@ -55,11 +75,7 @@ export async function findCapacity(
     throw error;
   });
   endProgress();
-  const scenarios = new ScenarioWriter(
-    { kind: "capacity", file: subject.file, overrides: setup.overrides, folder },
-    context,
-  );
-  await outcome.deliver({ folder, asJson, terminal, scenarios });
+  await outcome.deliver({ folder, asJson, terminal, scenarios: newWriter() });
   await soFar.remove();
   return outcome.exitCode;
 }
@@ -85,8 +101,12 @@ async function cheapestMix(
       : await inWholeWorkRange(searched, searching, [overridesAt(ranges, bestMix.values)]);
   const lowestValues = ranges.map(({ ends: [low] }) => low);
   const notes = [...result.notes, ...scaleNotesAt(ranges, lowestValues, searching)];
-  const delivered = { ...result, notes };
-  return { exitCode: exitOf(result), deliver: (delivery) => deliverMix(delivered, delivery) };
+  const sheet = await measuredSheet(searching, bestMix && overridesAt(ranges, bestMix.values));
+  const delivered = withoutUndefined<MixResult>({ ...result, notes, sheet });
+  return {
+    exitCode: exitOf(result),
+    deliver: async (delivery) => (await delivering()).deliverMix(delivered, delivery),
+  };
 }
 
 async function limitOfRange(
@@ -111,27 +131,55 @@ async function limitOfRange(
   };
   // This adds the capacity plan (`order`), if a load is planned.
   const result = await withOrder(searchLimit, searching);
-  const scaleNotes = scaleNotesAt(ranges, [result.limit?.at.text ?? ends[0]], searching);
+  const scaleNotes =
+    result.status === "not searched"
+      ? []
+      : scaleNotesAt(ranges, [result.limit?.at.text ?? ends[0]], searching);
   const notes = [
     ...result.notes,
     ...scaleNotes.map((note) => (result.order ? `at today's limit, ${note}` : note)),
   ];
   const run = await runAtLimit(result, atMostWork(searching));
-  const delivered = { ...result, notes };
-  const exitCode = (result.order && exitOfPlan(result.order)) ?? exitOf(result);
-  return { exitCode, deliver: (delivery) => deliverCapacity(delivered, run, delivery) };
+  // The sheet has today's load, or the planned one at any size.
+  const ofSheet = path === LOAD ? testedAtTodaysLoad(result) : run?.at.text;
+  const sheet = result.sheet ?? (await measuredSheet(searching, ofSheet && overridesAt(ranges, [ofSheet])));
+  const delivered = withoutUndefined<CapacityResult>({ ...result, notes, sheet });
+  const exitCode = result.order ? exitOfPlan(result.order) : exitOf(result);
+  return {
+    exitCode,
+    deliver: async (delivery) => (await delivering()).deliverCapacity(delivered, run, delivery),
+  };
+}
+
+/** The charts take long to load, and the sheet must not wait for them. */
+const delivering = () => import("./deliver-search.ts");
+
+function testedAtTodaysLoad({ system, values, tested }: CapacityResult): string | undefined {
+  if (system === undefined || system.plan || system.withoutFaults) return undefined;
+  return tested.plan.points[values.findIndex((load) => isSameLoad(load, system.own.load))]?.values[0];
+}
+
+/** The sheet with what a run of the search has measured, if there is a run at its load. */
+async function measuredSheet(
+  searching: SearchContext,
+  overrides: Overrides | "" | undefined,
+): Promise<Sheet | undefined> {
+  const { sheet, trials } = atMostWork(searching);
+  if (sheet === undefined || !overrides) return sheet;
+  return withMeasured(sheet, trials.scenarioAt(overrides) as Scenario, await trials.result(overrides));
 }
 
 const scaleNotesAt = (ranges: Ranges, values: readonly string[], { trials }: SearchContext) =>
   notesOnScale(trials.scenarioAt(overridesAt(ranges, values)), trials.setup.window.k);
 
-/** Undefined if an option has passed its check, with the file's faults and its gate. */
-function exitOfPlan(order: Order): ExitCode | undefined {
-  const { choices, recommended, unmet, gate, withoutFaults } = order;
+/** A plan succeeds if an option has passed its check, with the file's faults, its limits and its gate. Today's limit does not count. */
+function exitOfPlan(order: Order): ExitCode {
+  const { choices, recommended, unmet, gate, withoutFaults, isConditional } = order;
   const planned = recommended === null ? unmet[0]?.cell : caseResultOf(choices[recommended], "planned");
   const isMissed = planned?.verdict === "missed" || planned?.verdict === "overloaded";
-  if (isMissed || withoutFaults || (missesGate(order) && !gate?.isUndecided)) return EXIT.budgetFailed;
-  return recommended !== null && isConfirmed(planned, gate) ? undefined : EXIT.undecided;
+  if (isMissed || withoutFaults || isConditional || (missesGate(order) && !gate?.isUndecided))
+    return EXIT.budgetFailed;
+  return recommended !== null && isConfirmed(planned, gate) ? EXIT.ok : EXIT.undecided;
 }
 
 /** The search is undecided if its input is ambiguous, if the range contains no limit, or if no run near the limit gave a proof. */

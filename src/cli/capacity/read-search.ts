@@ -7,15 +7,17 @@ import type { SearchContext } from "../../analysis/capacity/trying.ts";
 import type { Window } from "../../analysis/execute/task.ts";
 import { goalsForQueues, withRequired } from "../../analysis/experiment/budgets.ts";
 import { searchLimitsOf } from "../../analysis/experiment/left-to-gate.ts";
-import type { ExperimentSetup } from "../../analysis/search/base-run.ts";
+import { type ExperimentSetup, windowOf } from "../../analysis/search/base-run.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
+import type { Sheet } from "../../result/capacity/sheet.ts";
 import { mergeOverrides } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { isLarge, isScaleOpen } from "../../scenario/scale/chosen-scale.ts";
 import { finestAffordableScale } from "../../scenario/scale/scale-notes.ts";
-import type { AnyScenario, Budget } from "../../scenario/scenario.ts";
+import type { AnyScenario, Budget, Scenario } from "../../scenario/scenario.ts";
+import { sheetOf } from "../../scenario/sheet/sheet.ts";
 import {
   type Arguments,
   type Context,
@@ -55,7 +57,7 @@ export interface CapacitySearch {
 /** @throws InputError for a wrong option or file */
 export function readSearch(args: Arguments, { terminal, inputOf }: Context): CapacitySearch {
   const file = positional(args, "file");
-  const opened = openFile(inputOf(file), listOption(args, "set"));
+  const opened = readingOnce(openFile(inputOf(file), listOption(args, "set")));
   const { scenario, source } = opened;
   const { ranges, overrides, plan, planFlags } = rangesAndPlan(args, opened);
   const folder = folderOption(args, file, "capacity");
@@ -89,6 +91,7 @@ export function readSearch(args: Arguments, { terminal, inputOf }: Context): Cap
     isScaleOpen: mayChooseScale,
     finestK: mayChooseScale ? finestAffordableScale(architecture, window) : undefined,
   };
+  const isFull = flag(args, "full");
   const flags = [...setFlags(overrides), ...windowFlags(subject)];
   return {
     subject,
@@ -107,10 +110,33 @@ export function readSearch(args: Arguments, { terminal, inputOf }: Context): Cap
       runsMax,
       spareRuns: statedRuns === undefined && architecture !== undefined && !isMix ? SPARE_RUNS : 0,
       flags,
-      command: `${hongbao("capacity")} ${fileWord(file)} ${commandText([...flags, ...planFlags])}`.trimEnd(),
+      command:
+        `${hongbao("capacity")} ${fileWord(file)} ${commandText([...flags, ...planFlags, ...(isFull ? ["--full"] : [])])}`.trimEnd(),
       plan,
+      isFull,
     },
   };
+}
+
+/** The options, the sheet and the estimate all ask for the same few scenarios, and each reading delays the sheet. */
+function readingOnce(opened: OpenedFile): OpenedFile {
+  const known = new Map([[opened.overrides.join("\n"), opened.scenario]]);
+  return { ...opened, read: (all) => known.getOrInsertComputed(all.join("\n"), () => opened.read(all)) };
+}
+
+/** The sizing sheet for the planned load, or else for today's; undefined for a lab. */
+export function sheetOfSearch({ setup, terms, subject }: CapacitySearch): Sheet | undefined {
+  const scenario = architectureOf(setup.read(setup.overrides));
+  if (scenario === undefined) return undefined;
+  const planned = setup.read(
+    mergeOverrides(setup.overrides, overridesForPlan(scenario, terms.plan)),
+  ) as Scenario;
+  const today = subject.scenario as Scenario;
+  return sheetOf(
+    planned,
+    windowOf(planned, setup.window),
+    (planned.traffic.load ?? 1) / (today.traffic.load ?? 1),
+  );
 }
 
 /**

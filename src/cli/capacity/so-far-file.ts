@@ -9,15 +9,11 @@ import { type Terminal, visible } from "../terminal/terminal.ts";
 
 export const SO_FAR_FILE = "so-far.html";
 
-/** A search that ends sooner needs no early page [ms]. */
-const AFTER_MS = 5000;
-
 /** Keeps the early page of a capacity plan up to date. It has a name of its own, so that nobody takes it for the result. */
 export class SoFarFile {
   readonly #folder: string;
   readonly #terminal: Terminal;
   readonly #clear: (() => void) | undefined;
-  readonly #startedMs: number;
   #unwritten: PlanSoFar | undefined;
   #writing: Promise<void> = Promise.resolve();
   #exists = false;
@@ -27,13 +23,11 @@ export class SoFarFile {
     this.#folder = folder;
     this.#terminal = terminal;
     this.#clear = clear;
-    this.#startedMs = terminal.now();
   }
 
-  /** Takes what the plan knows. Without news, it writes what it has held back in the first seconds. */
-  readonly update = (plan = this.#unwritten): void => {
+  /** Takes what the plan knows. */
+  readonly update = (plan: PlanSoFar): void => {
     this.#unwritten = plan;
-    if (plan === undefined || this.#terminal.now() - this.#startedMs < AFTER_MS) return;
     this.#writing = this.#writing.then(async () => {
       const isFirst = !this.#exists;
       await this.#write();
@@ -45,14 +39,22 @@ export class SoFarFile {
     this.#writing.catch(() => {});
   };
 
+  /** Resolves when the page has what it was last given. */
+  get written(): Promise<void> {
+    return this.#writing;
+  }
+
   /** Writes the latest state of a search that has ended early, and says where it is. */
   async interrupted(): Promise<void> {
     await this.#writing;
     await this.#write();
     if (!this.#exists) return;
     await this.#name();
-    if (existsSync(join(this.#folder, "report.html")))
-      await this.#terminal.stderr.write("report.html in that folder is from an earlier search\n");
+    const earlier = ["report.html", "capacity.json"].filter((name) => existsSync(join(this.#folder, name)));
+    if (earlier.length > 0)
+      await this.#terminal.stderr.write(
+        `From an earlier search, and perhaps outdated: ${earlier.join(" and ")} in that folder\n`,
+      );
   }
 
   /** Deletes the page: at the start that of an earlier search which was interrupted, and at the end this search's own. */

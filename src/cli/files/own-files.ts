@@ -43,7 +43,12 @@ const SIGNATURES: Readonly<Record<string, readonly RegExp[]>> = {
     reportWith("asked"),
     /^failure,label,verdict,/,
   ],
-  capacity: [documentOf("capacity|mix"), pageOf("capacity|capacity, not finished"), SWEEP_TABLE],
+  capacity: [
+    documentOf("capacity|mix"),
+    pageOf("capacity|capacity, not finished"),
+    SWEEP_TABLE,
+    /^component,resource,place,unit,needs,/,
+  ],
   sweep: OF_SWEEP,
   merge: OF_SWEEP,
   fit: [pageOf("test of the model")],

@@ -6,10 +6,12 @@ import { amountText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
+import { certaintyText } from "./certainty.ts";
+import { briefFaultTexts, limitsText } from "./limit-words.ts";
 import { loadsOf, loadText } from "./loads.ts";
 import { type Cell, cellOf, type Option, type Options } from "./options.ts";
-import { addText, priceText, quotedText, visibleShareText, whenText } from "./order-table.ts";
-import { purchaseTable } from "./purchase-table.ts";
+import { addText, headroomOf, priceText, quotedText, visibleShareText, whenText } from "./order-table.ts";
+import { purchaseTable, shortfallText } from "./purchase-table.ts";
 import type { Fact, SearchAnswer } from "./search-words.ts";
 
 /** Adds the purchase with its price, and the risks that remain. */
@@ -21,12 +23,26 @@ export function withAdvice(result: CapacityResult, options: Options, answer: Sea
   return {
     ...withHeadline(result, options, answer),
     tone: toneOf(order, options, answer.tone),
-    purchases: purchase && purchaseTable(`Option ${purchase.letter}`, purchase, unitOf(result), order),
+    purchases:
+      purchase &&
+      purchaseTable(`Option ${purchase.letter}`, purchase, unitOf(result), order && headroomOf(order)),
+    certainty: order && certaintyText(order, advised ?? purchase ?? options.all[0]),
     but: isGateOpen
       ? `${order && advised ? `With option ${advised.letter}, the` : "The"} failure gate ${gate}.`
-      : undefined,
+      : conditionText(order, options),
     risks: risksOf(order, options),
   };
+}
+
+/** What a conditional purchase misses while its limits stay as they are. */
+function conditionText(order: Order | undefined, { isConditional }: Options): string | undefined {
+  if (!isConditional || order?.withRealLimits === undefined) return undefined;
+  const { withRealLimits: shortfall, limits = [] } = order;
+  const miss =
+    shortfall.verdict === "met"
+      ? "the failure gate does not pass"
+      : shortfallText(headroomOf(order), shortfall);
+  return `With today’s ${limits.length > 1 ? "limits" : "limit"}, ${miss}.`;
 }
 
 const unitOf = ({ order, system }: CapacityResult): string | undefined => (order ?? system)?.bill?.unit;
@@ -37,7 +53,7 @@ function toneOf(
   ofLimit: SearchAnswer["tone"],
 ): SearchAnswer["tone"] {
   const { advised, isGateOpen } = options;
-  if (order && (isGateOpen || !advised)) return "bad";
+  if (order && (isGateOpen || !advised || options.isConditional)) return "bad";
   const isUnsure =
     isGateOpen || advised?.caveat || isMostlyDegraded(advised) || (order && untestedTexts(order).length > 0);
   return isUnsure && ofLimit === "good" ? "warn" : ofLimit;
@@ -56,7 +72,13 @@ function withHeadline(result: CapacityResult, options: Options, answer: SearchAn
   const { order } = result;
   const { all, advised } = options;
   const [today] = all;
-  const details = [`${answer.headline}.`, ...answer.details];
+  const limits = order?.isConditional && order.limits ? [`First ${limitsText(order.limits)}.`] : [];
+  const details = [
+    ...limits,
+    ...briefFaultTexts(order?.briefFaults, unitOf(result)),
+    `${answer.headline}.`,
+    ...answer.details,
+  ];
   if (order && !advised) return { ...answer, ...noPurchaseHeadline(result, order), details };
   if (advised && advised !== today)
     return { ...answer, ...purchaseHeadline(result, options, advised), details };
@@ -79,7 +101,7 @@ function wantedText(result: CapacityResult): string {
 
 function purchaseHeadline(
   result: CapacityResult,
-  { all: [today], isGateOpen }: Options,
+  { all: [today], isGateOpen, isConditional }: Options,
   advised: Option,
 ): Headline {
   const { order, system } = result;
@@ -88,7 +110,12 @@ function purchaseHeadline(
     order?.failures.isRequired && !isGateOpen && cellOf(today, "failure")?.verdict !== "met";
   const aim = `${isForSurvival ? "survive a failure at" : "handle"} ${wantedText(result)}`;
   const isMet = cellOf(advised, "planned")?.verdict === "met";
-  const advice = `${addText(advised, unit)}${isMet ? " to" : ", which may"} ${aim}`;
+  const raise = `raise ${order?.limits?.length === 1 ? "a limit" : "limits"}`;
+  const actions = [
+    ...(isConditional ? [raise] : []),
+    ...(advised.items.length > 0 ? [addText(advised, unit)] : []),
+  ];
+  const advice = `${actions.join(" and ")}${isMet ? " to" : ", which may"} ${aim}`;
   return {
     figure: priceText(advised, unit) ?? "",
     headline: (order ?? system)?.withoutFaults ? `Without the faults, ${advice}` : capitalised(advice),
@@ -125,7 +152,7 @@ export function missText(order: Order | undefined, cell: Cell, system: string): 
     verdict === "overloaded"
       ? `${system} is overloaded${why === undefined ? ", so a longer run would be worse" : ` (${why})`}`
       : (why ?? `${verdict === "missed" ? "" : "it is undecided whether "}${system} misses ${budgets}`);
-  return `${whenText(order, cell)}, ${miss}${errorRate > 0 ? ` (${visibleShareText(errorRate)} of all requests ${cell.failure ? "keep failing" : "fail"})` : ""}`;
+  return `${whenText(order && headroomOf(order), cell)}, ${miss}${errorRate > 0 ? ` (${visibleShareText(errorRate)} of all requests ${cell.failure ? "keep failing" : "fail"})` : ""}`;
 }
 
 function risksOf(order: Order | undefined, options: Options): Fact | undefined {
@@ -182,7 +209,7 @@ function remedyText({ bill }: Order, advised: Option, remedy: Option): string {
 function degradationRisk(order: Order, option: Option, cell: Cell): string {
   const features =
     cell.case === "planned" && option.rungs ? `, with ${quotedText(option.rungs)} turned off` : "";
-  return `${whenText(order, cell)}, ${visibleShareText(cell.degraded ?? 0)} of responses are degraded${features}`;
+  return `${whenText(headroomOf(order), cell)}, ${visibleShareText(cell.degraded ?? 0)} of responses are degraded${features}`;
 }
 
 /** A case that is not met, or the errors after a failure that budgets do not count. */
@@ -192,7 +219,7 @@ function caseRisk(order: Order | undefined, cell: Cell | undefined, name: string
   const { lost, atMs = 0, judgedFromMs = 0 } = cell.failure ?? {};
   return lost?.atFirst
     ? [
-        `${whenText(order, cell)}, ${name} has an error rate of ${visibleShareText(lost.atFirst)} in the first ${durationText(judgedFromMs - atMs)}`,
+        `${whenText(order && headroomOf(order), cell)}, ${name} has an error rate of ${visibleShareText(lost.atFirst)} in the first ${durationText(judgedFromMs - atMs)}`,
       ]
     : [];
 }
@@ -208,7 +235,8 @@ export function missedPeakTexts(demand: Order["demand"]): string[] {
 }
 
 /** What a plan leaves out, for all options. */
-function untestedTexts({ withoutFaults, demand, failures, undecidable }: Order): string[] {
+function untestedTexts(order: Order): string[] {
+  const { withoutFaults, demand, failures, undecidable, limits, isConditional } = order;
   const reasons = failures.whyUntested?.join("; ") ?? "";
   return [
     ...(withoutFaults
@@ -218,6 +246,11 @@ function untestedTexts({ withoutFaults, demand, failures, undecidable }: Order):
       : []),
     ...(undecidable
       ? [`nothing more is bought for ${goalsText(undecidable)}: far more capacity gave no verdict either`]
+      : []),
+    ...(limits && !isConditional
+      ? [
+          `the budgets are met at the planned traffic with today’s limits, but for headroom ${limitsText(limits)}`,
+        ]
       : []),
     ...missedPeakTexts(demand),
     ...(failures.untested.length > 0

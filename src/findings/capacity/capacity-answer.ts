@@ -1,7 +1,7 @@
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { withAdvice } from "./advice.ts";
-import { faultsText, loadAnswer } from "./load-words.ts";
+import { faultsText, loadAnswer, todayAtPlan } from "./load-words.ts";
 import { optionsOf } from "./options.ts";
 import {
   atText,
@@ -19,6 +19,8 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
   if (tooCoarse !== undefined)
     return coarseAnswer(tooCoarse, axis === LOAD && !system?.plan ? "limit" : "capacity plan");
   const options = optionsOf(result);
+  if (options && result.status === "not searched")
+    return withAdvice(result, options, todayAtPlan(result, options));
   const isOfLoad = options && (system ?? order) && result.find !== "smallest";
   const found = withSearchDoubts(
     result,

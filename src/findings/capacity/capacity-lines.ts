@@ -12,7 +12,7 @@ import { nextCommands } from "./next-commands.ts";
 import { optionsOf } from "./options.ts";
 import { hasTable, markOf, optionColumns, type TableCell } from "./options-table.ts";
 import { purchaseLines } from "./purchase-lines.ts";
-import { type Fact, valueText } from "./search-words.ts";
+import { type Fact, flagsText, knownRateOf, valueText } from "./search-words.ts";
 
 const COLUMNS = 80;
 /** The page has the other budgets. */
@@ -29,12 +29,22 @@ export function capacityLines(
   footer: readonly string[] = [],
   shortened = (command: string) => command,
 ): string[] {
-  const { runs, order, tested } = result;
-  const { headline, purchase, purchases, details, but, risks, hints = [] } = capacityAnswer(result);
-  const { flags } = tested.plan;
-  const about = `Tested in ${runs + (order?.runs ?? 0)} runs${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`;
+  const { runs, order } = result;
+  const {
+    headline,
+    purchase,
+    purchases,
+    certainty,
+    details,
+    but,
+    risks,
+    hints = [],
+  } = capacityAnswer(result);
+  const about = `Tested in ${runs + (order?.runs ?? 0)} runs${flagsText(result)}`;
   const blocks = [
-    [`${headline}.`, purchase, ...details, but, ...hints].flatMap((text) => (text ? wrapped(text) : [])),
+    [`${headline}.`, certainty, purchase, ...details, but, ...hints].flatMap((text) =>
+      text ? wrapped(text) : [],
+    ),
     purchases ? purchaseLines(purchases) : [],
     factLines(risks ? [risks] : []),
     isWithheld(result) ? [] : curveLines(result),
@@ -66,7 +76,7 @@ function curveLines(result: CapacityResult): string[] {
   const rows = [
     ...marks.flatMap(({ name, number }) => {
       const point = pointAt(today, number);
-      return point ? [row(name, point)] : [];
+      return point ? [row(result.system?.withoutFaults ? `${name}, without faults` : name, point)] : [];
     }),
     ...bought.slice(0, 1).map((point) => row(`With ${letter}`, point)),
   ];
@@ -74,7 +84,7 @@ function curveLines(result: CapacityResult): string[] {
   const limits = budgets.map(({ max, min, unit }) => limitText(max, min, unit, ["≥", "≤"]));
   const columns = [
     "",
-    result.axis === LOAD && result.system ? "requests/s" : "value",
+    result.axis === LOAD && knownRateOf(result) ? "requests/s" : "value",
     ...budgets.map(({ id }) => id),
     "seeds",
   ];

@@ -1,5 +1,6 @@
 import { max, sort } from "d3-array";
 import type { ComponentLoad } from "../../result/capacity/component-load.ts";
+import { FULL } from "../../result/parts/utilisation.ts";
 
 /** The utilisations of one run, with two short lines that name it. */
 export interface LoadColumn {
@@ -20,7 +21,7 @@ const ROWS_MAX = 8;
 const IDLE = 0.01;
 
 /**
- * The bottlenecks, and then the busiest components. A component that is bought always has a row.
+ * The bottlenecks, and then the busiest components. A component that is bought or saturated always has a row.
  *
  * @param deciding the run by which rows are ranked
  */
@@ -47,6 +48,7 @@ export function componentRows(
     (row) => -highest(row),
   );
   return ranked.filter(
-    (row, i) => row.isBottleneck || row.isBought || (i < ROWS_MAX && highest(row) >= IDLE),
+    (row, i) =>
+      row.isBottleneck || row.isBought || highest(row) >= FULL || (i < ROWS_MAX && highest(row) >= IDLE),
   );
 }

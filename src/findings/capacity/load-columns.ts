@@ -41,7 +41,13 @@ function purchaseColumn(result: CapacityResult): LoadColumn[] {
   const purchase = optionsOf(result)?.purchase;
   if (purchase === undefined) return [];
   const name = `With option ${purchase.letter}`;
-  if (order) return column(result, name, order.load, order.choices[order.recommended ?? 0]?.components);
+  if (order)
+    return column(
+      result,
+      name,
+      order.load,
+      (order.choices[order.recommended ?? -1] ?? order.choices.at(-1))?.components,
+    );
   return system?.larger ? column(result, name, system.larger.load, system.larger.components) : [];
 }
 

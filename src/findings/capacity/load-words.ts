@@ -107,6 +107,20 @@ function wordingOf(
   }
 }
 
+/** What a plan that has not searched for the limit knows about today's system. */
+export function todayAtPlan(result: CapacityResult, { all: [today], advised }: Options): SearchAnswer {
+  const { verdict, why, seeds } = today.cells[0] ?? {};
+  const figure = loadText(result, wantedLoad(result));
+  const isEnough = verdict === "met" && advised === today;
+  const finding = { met: "meets its budgets at", undecided: "may not be enough for" }[verdict as string];
+  return {
+    tone: isEnough ? "good" : verdict === "met" || verdict === "undecided" ? "warn" : "bad",
+    figure,
+    headline: `Today’s system ${isEnough ? "is enough for" : (finding ?? "is not enough for")} the planned ${figure}`,
+    details: seeds === 0 && why ? [`${capitalised(why)}.`] : [],
+  };
+}
+
 /** The planned load, or else today's. */
 const wantedLoad = (result: CapacityResult): number => loadsOf(result).wanted ?? 1;
 

@@ -6,7 +6,7 @@ import type { Tone } from "../../result/text/report-table.ts";
 import { loadsOf, placeOf } from "./loads.ts";
 import { type Cell, cellOf, type Option, type Options } from "./options.ts";
 import { addedCostText, quotedText, VISIBLE_SHARE_MIN, visibleShareText } from "./order-table.ts";
-import { valueText } from "./search-words.ts";
+import { knownRateOf, valueText } from "./search-words.ts";
 
 export interface TableCell {
   readonly text: string;
@@ -50,19 +50,20 @@ export function optionColumns(result: CapacityResult, { all }: Options): Column[
 
 /** The mark beside the name of an option. */
 export function markOf(
-  { all: [today], advised, purchase, isGateOpen, isWithoutFaults }: Options,
+  { all: [today], advised, purchase, isGateOpen, isWithoutFaults, isConditional }: Options,
   option: Option,
 ): string | undefined {
-  if (option !== advised) return option === purchase ? "optional" : undefined;
+  if (option !== advised) return option === purchase && advised ? "optional" : undefined;
   if (isGateOpen) return "gate not passed";
   if (isWithoutFaults || cellOf(option, "planned")?.verdict !== "met") return "check not passed";
+  if (isConditional) return "conditional";
   return option === today && purchase ? "enough" : "recommended";
 }
 
 function headOf(result: CapacityResult, kind: (typeof CASES)[number]): Column["head"] {
-  const { order, system, afterFailures } = result;
+  const { order, afterFailures } = result;
   const { plan, wanted } = loadsOf(result);
-  const rate = (load = 0) => `${valueText(result, placeOf(load))}${system ? "/s" : " times"}`;
+  const rate = (load = 0) => `${valueText(result, placeOf(load))}${knownRateOf(result) ? "/s" : " times"}`;
   const failures = order?.failures.count ?? afterFailures?.length ?? 1;
   if (kind === "planned") return [plan === undefined ? "Today" : "Plan", rate(wanted)];
   if (kind === "failure") return ["Failure", failures > 1 ? `any of ${failures}` : "at peak"];
@@ -82,7 +83,7 @@ function verdictCell(cell: Cell | undefined): TableCell {
   if (cell === undefined) return { text: "not run" };
   const { verdict, seeds, goals = [], failure, errorRate = 0 } = cell;
   if (verdict === "met")
-    return seeds === 1 ? { text: "likely", seeds } : { text: verdict, tone: TONES.met, seeds };
+    return seeds === 1 ? { text: verdict, seeds } : { text: verdict, tone: TONES.met, seeds };
   const remarks = [
     ...(seeds === 0 ? ["by arithmetic"] : []),
     ...(goals.length > 0 ? [quotedText(goals, 2)] : []),

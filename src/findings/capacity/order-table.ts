@@ -16,6 +16,7 @@ export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {
   reserve: "with headroom",
   survives: "survives a failure",
   fullAnswers: "no degradation",
+  closest: "best found",
 };
 
 export const letterAt = (index: number): string => "ABCDEF".charAt(index);
@@ -24,24 +25,35 @@ export const letterAt = (index: number): string => "ABCDEF".charAt(index);
 export const purposeOf = ({ purposes }: Choice): Purpose =>
   purposes.find((purpose) => purpose !== "minimum") ?? "minimum";
 
+/** The share of headroom, and whether it is for slower processing or for more traffic. */
+export interface Headroom {
+  readonly reserve: number;
+  readonly isOfWork: boolean;
+}
+
+export const headroomOf = ({ reserve, assumption }: Order): Headroom => ({
+  reserve,
+  isOfWork: assumption !== null,
+});
+
 /** "with 20 % more traffic" */
-export function planCaseText({ reserve, assumption }: Order, kind: CaseResult["case"]): string {
+export function planCaseText({ reserve, isOfWork }: Headroom, kind: CaseResult["case"]): string {
   const margin = percentText(reserve);
   return {
     planned: "at the planned traffic",
-    moreWork: assumption ? `if processing is ${margin} slower` : `with ${margin} more traffic`,
-    lessWork: assumption ? `if processing is ${margin} faster` : `with ${margin} less traffic`,
+    moreWork: isOfWork ? `if processing is ${margin} slower` : `with ${margin} more traffic`,
+    lessWork: isOfWork ? `if processing is ${margin} faster` : `with ${margin} less traffic`,
     failure: "after a failure",
   }[kind];
 }
 
 /** "if data centre b is down", "at the planned traffic" */
 export function whenText(
-  order: Order | undefined,
+  headroom: Headroom | undefined,
   { case: kind, failure }: Pick<CaseResult, "case"> & { readonly failure?: { label: string } | undefined },
 ): string {
   if (failure) return `if ${uncapitalised(failure.label)}`;
-  return order ? planCaseText(order, kind) : "at the peak";
+  return headroom ? planCaseText(headroom, kind) : "at the peak";
 }
 
 export function quotedText(names: readonly string[], most?: number): string {

@@ -40,7 +40,7 @@ export function purchaseLines({ name, unit, lines }: PurchaseTable): string[] {
 const wrappedRow = (name: string, cells: readonly string[], width: number): string[][] =>
   wrapped(name, width).map((text, i) => [text, ...cells.map((cell) => (i === 0 ? cell : ""))]);
 
-function remarksOn({ values, without }: PurchaseLine): string {
+function remarksOn({ values, reason }: PurchaseLine): string {
   const totals = values.flatMap(({ total }) => total ?? []).join(", ");
-  return [totals && `${totals}.`, without && `Without it, ${without}.`].filter(Boolean).join(" ");
+  return [totals && `${totals}.`, reason].filter(Boolean).join(" ");
 }

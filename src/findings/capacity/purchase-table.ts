@@ -1,9 +1,10 @@
 /** What an option buys, with one line for each purchase. Page and terminal draw the same table. */
-import type { Choice, Order, OrderItem, Shortfall } from "../../result/capacity/order.ts";
+import type { Choice, OrderItem, Shortfall } from "../../result/capacity/order.ts";
 import { amountText } from "../../result/schema/bill.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
-import { addedCostText, priceOf, signedText, whenText } from "./order-table.ts";
+import { addedCostText, type Headroom, priceOf, signedText, whenText } from "./order-table.ts";
+import { needsText } from "./sheet-words.ts";
 
 /** A value that a purchase changes, in one place. */
 interface ChangedValue {
@@ -20,8 +21,8 @@ interface ChangedValue {
 export interface PurchaseLine {
   readonly values: readonly ChangedValue[];
   readonly price: string;
-  /** A clause: "budget “fast” is missed at the planned traffic". */
-  readonly without: string | undefined;
+  /** Why it is needed, in sentences: "Needs 60 cores, has 52 at the planned traffic." */
+  readonly reason: string | undefined;
 }
 
 export interface PurchaseTable {
@@ -34,18 +35,27 @@ export interface PurchaseTable {
 
 type Bought = Pick<Choice, "items" | "purchases">;
 
-/** @param order the plan, which has the words for the cases in which a purchase is needed */
+type Reasons = Omit<NonNullable<Choice["purchases"]>[number], "items">;
+
+/** @param headroom that of the plan, for the words of the cases in which a purchase is needed */
 export function purchaseTable(
   name: string,
   bought: Bought,
   unit: string | undefined,
-  order?: Order,
+  headroom?: Headroom,
 ): PurchaseTable {
-  const lines = purchasesOf(bought).map(({ items, without }) => ({
-    values: items.map((item, i) => changedValue(item, items[i - 1])),
-    price: addedCostText(priceOf({ items })),
-    without: without && shortfallText(order, without),
-  }));
+  const lines = purchasesOf(bought).map(({ items, reasons }) => {
+    const neededBy = items.find((item) => item.neededBy !== undefined)?.neededBy;
+    const clauses = [
+      reasons && reasonText(headroom, reasons),
+      neededBy && `the minimum must be in place by ${neededBy}`,
+    ];
+    return {
+      values: items.map((item, i) => changedValue(item, items[i - 1])),
+      price: addedCostText(priceOf({ items })),
+      reason: clauses.flatMap((clause) => (clause ? `${capitalised(clause)}.` : [])).join(" ") || undefined,
+    };
+  });
   return { name, unit, lines };
 }
 
@@ -53,14 +63,35 @@ export function purchaseTable(
 function purchasesOf({
   items,
   purchases = [],
-}: Bought): { items: OrderItem[]; without: Shortfall | undefined }[] {
+}: Bought): { items: OrderItem[]; reasons: Reasons | undefined }[] {
   const purchaseOf = (item: OrderItem) => purchases.find((one) => one.items.includes(items.indexOf(item)));
-  return [...Map.groupBy(items, (item) => purchaseOf(item) ?? `${item.what} in ${item.region}`)].map(
-    ([purchase, together]) => ({
-      items: together,
-      without: typeof purchase === "string" ? undefined : purchase.without,
-    }),
-  );
+  // The minimum and the maximum of a scaling rule have one price.
+  const groupOf = ({ key, what, region, isImplied }: OrderItem) =>
+    isImplied || key.includes(".scaling.") ? key.split(".")[1] : `${what} in ${region}`;
+  return [...Map.groupBy(items, (item) => purchaseOf(item) ?? groupOf(item))].map(([purchase, together]) => ({
+    items: together,
+    reasons: typeof purchase === "string" ? undefined : purchase,
+  }));
+}
+
+const FOLLOWS = {
+  sets: "the new sets need their own servers",
+  connections: "more servers need smaller pools, so that the database accepts all their connections",
+};
+
+/** A demand above the capacity is the plainest reason. Otherwise a missed budget says more. */
+function reasonText(
+  headroom: Headroom | undefined,
+  { shortage, without, follows }: Reasons,
+): string | undefined {
+  const isShort = shortage !== undefined && shortage.needs > shortage.has;
+  if (without !== undefined && !isShort) return `with less, ${shortfallText(headroom, without)}`;
+  if (shortage === undefined) return follows && FOLLOWS[follows];
+  const { fault, place, isAtMinimum } = shortage;
+  const when = fault === undefined ? whenText(headroom, shortage) : `during the fault ${fault}`;
+  const figures = `${place.includes("one ") ? `${place.split(", ").at(-1)} ` : ""}${needsText(shortage)}`;
+  if (isAtMinimum) return `scaling is too slow: ${figures} at its minimum, ${when}`;
+  return `${figures}, ${when}${isShort ? "" : ". That leaves too little for waits and bursts"}`;
 }
 
 const nameOf = ({ what, label = what }: OrderItem): string => label;
@@ -95,10 +126,9 @@ function copiesText({ key, copies }: OrderItem): string | undefined {
   return `each of ${amountText(copies)} ${COPY_NOUNS[key.split(".")[0] ?? ""] ?? "servers"}`;
 }
 
-function shortfallText(order: Order | undefined, shortfall: Shortfall): string {
+export function shortfallText(headroom: Headroom | undefined, shortfall: Shortfall): string {
   const { verdict, goals, failure } = shortfall;
-  const when = whenText(order, shortfall);
-  if (verdict === "met") return `one run still met the budgets ${when}`;
+  const when = whenText(headroom, shortfall);
   if (verdict === "overloaded") return `the system is overloaded ${when}`;
   if (goals.length === 0 && failure && verdict === "missed") return `the system does not survive ${when}`;
   if (goals.length === 0) return `a budget is ${verdict} ${when}`;

@@ -31,6 +31,8 @@ export interface SearchAnswer extends Answer {
   /** A sentence on the purchase, if the headline is not about it. */
   readonly purchase?: string | undefined;
   readonly purchases?: PurchaseTable | undefined;
+  /** For a plan: how sure its purchase is. */
+  readonly certainty?: string | undefined;
   readonly risks?: Fact | undefined;
   /** A warning in red, about failures that must be survived. */
   readonly but?: string | undefined;
@@ -52,6 +54,14 @@ function whyTooCoarse({ k, cause = "this system" }: TooCoarse): string {
   return `Scale 1/${k} cannot model ${cause}, with the load and sizes that the search has reached.`;
 }
 
+/** ", with --scale 1/10". The search for the limit may have left out faults that the runs of a plan have. */
+export function flagsText({ tested, system, order }: CapacityResult): string {
+  const { flags } = tested.plan;
+  if (flags.length === 0) return "";
+  const isOnlyOfLimit = order !== undefined && system?.withoutFaults !== undefined && !order.withoutFaults;
+  return `, ${isOnlyOfLimit ? "those for today’s limit " : ""}with ${flags.join(" ")}`;
+}
+
 /** "163,000", "8.4". With two digits, the rates on both sides of a limit would look alike. */
 export const rateText = (perSecond: number): string =>
   perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
@@ -61,11 +71,17 @@ export const perSecondText = ({ own }: Pick<System, "own">, load: number): strin
   rateText((own.perSecond * load) / own.load);
 
 /** What a text needs to know to name a value of a search. */
-type Axis = Pick<CapacityResult, "axis" | "system">;
+type Axis = Pick<CapacityResult, "axis" | "system" | "order" | "sheet">;
+
+/** A load, and its requests in the busiest second; undefined if the rate is not known. A plan without today's limit has no `system`. */
+export const knownRateOf = ({ system, order, sheet }: Axis): Pick<System, "own"> | undefined =>
+  system ?? (order && sheet && { own: { load: order.load, perSecond: sheet.perSecond } });
 
 /** A tested value without its unit: "38", "160,000". */
-export function valueText({ axis, system }: Axis, { number, text }: Place): string {
-  if (axis === LOAD) return system === undefined ? factorText(number) : perSecondText(system, number);
+export function valueText(result: Axis, { number, text }: Place): string {
+  const { axis } = result;
+  const rate = knownRateOf(result);
+  if (axis === LOAD) return rate === undefined ? factorText(number) : perSecondText(rate, number);
   return nounAt(axis) === undefined ? text : groupedText(text);
 }
 
@@ -73,7 +89,7 @@ export function valueText({ axis, system }: Axis, { number, text }: Place): stri
 export function valueWithUnit(result: Axis, value: Place): string {
   const { axis, system } = result;
   if (axis === LOAD)
-    return `${valueText(result, value)} ${system === undefined ? "times the scenario’s traffic" : "requests/s"}`;
+    return `${valueText(result, value)} ${knownRateOf(result) === undefined ? "times the scenario’s traffic" : "requests/s"}`;
   return nounAt(axis) === undefined ? value.text : partText(axis, value.text, system?.hasOneSet);
 }
 

@@ -1,35 +1,62 @@
 import { peakOf } from "../../result/capacity/demand.ts";
-import { isConfirmed, isDegraded } from "../../result/capacity/order.ts";
-import type { PlanSoFar, Stage } from "../../result/capacity/so-far.ts";
-import { countText, factorText, percentText } from "../../result/number-text.ts";
+import { isDegraded } from "../../result/capacity/order.ts";
+import type { OptionSoFar, PlanSoFar, PurchaseSoFar, Stage } from "../../result/capacity/so-far.ts";
+import { factorText } from "../../result/number-text.ts";
 import { capitalised } from "../../result/text/message.ts";
+import { wrapped } from "../../result/text/terminal-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { missedPeakTexts } from "./advice.ts";
-import { addText, PURPOSE_NAMES, priceOf, visibleShareText } from "./order-table.ts";
+import { briefFaultTexts, limitsText } from "./limit-words.ts";
+import { addText, PURPOSE_NAMES, planCaseText, priceOf, priceText, visibleShareText } from "./order-table.ts";
 import { changeTexts, purchaseTable } from "./purchase-table.ts";
 import { type Fact, rateText, type SearchAnswer } from "./search-words.ts";
-
-type Purchase = NonNullable<PlanSoFar["purchase"]>;
 
 /** "7,500 requests/s" */
 const planText = ({ demand, growth }: PlanSoFar): string =>
   demand === null ? `${factorText(growth)} times today’s traffic` : `${rateText(peakOf(demand))} requests/s`;
 
-/** The top of the page that is shown while a plan is still searched: how today's system fares at the planned traffic, and the purchase so far. */
+const buyText = ({ bill }: PlanSoFar, purchase: PurchaseSoFar): string =>
+  purchase.items.length === 0 ? "nothing has to be bought" : addText(priceOf(purchase), bill?.unit);
+
+/** The limits that a purchase assumes, and what it spends on brief faults. */
+function conditionsOf({ bill }: PlanSoFar, { limits, briefFaults }: PurchaseSoFar): string[] {
+  const ofLimits = limits ? [`Not for sale, but assumed: ${limitsText(limits)}.`] : [];
+  return [...briefFaultTexts(briefFaults, bill?.unit), ...ofLimits];
+}
+
+/** The estimate for a terminal, before any run. */
+export function estimateLines(plan: PlanSoFar): string[] {
+  const { estimate, headroom } = plan;
+  return [
+    ...wrapped(`Estimate, ${planCaseText(headroom, "moreWork")}: ${buyText(plan, estimate)}.`),
+    ...changeTexts(estimate.items).flatMap((text) => wrapped(text, LINE_MAX).map((line) => `    ${line}`)),
+    ...conditionsOf(plan, estimate).flatMap((text) => wrapped(text)),
+  ];
+}
+
+const LINE_MAX = 76;
+
+/** The top of the page that is shown while a plan is still searched: the purchase so far, and how sure it is. */
 export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
-  const { today, purchase, isWithoutFaults } = plan;
-  const { verdict } = today.cell;
-  const figure = planText(plan);
-  const finding = `${todaysVerdictText(today)} at the planned ${figure}`;
-  const neededPurchase = purchase?.items.length ? purchase : undefined;
+  const { purchase, isWithoutFaults, bill, headroom } = plan;
+  const shown = purchase ?? plan.estimate;
+  const finding = `${buyText(plan, shown)} for the planned ${planText(plan)}`;
   const risks = missedPeakTexts(plan.demand).map((clause) => `${capitalised(clause)}.`);
+  const details = conditionsOf(plan, shown);
+  if (isDegraded(purchase?.cell))
+    details.push(`${visibleShareText(purchase?.cell.degraded ?? 0)} of responses are degraded.`);
+  if (isWithoutFaults)
+    details.push(
+      "No tested purchase meets the budgets with the scenario’s faults, so this one leaves them out.",
+    );
   return {
-    tone: verdict === "missed" || verdict === "overloaded" ? "bad" : "warn",
-    figure,
-    headline: capitalised(isWithoutFaults ? `without the faults, ${finding}` : finding),
-    purchase: neededPurchase && purchaseText(plan, neededPurchase),
-    purchases: neededPurchase && purchaseTable(purchaseHead(neededPurchase), neededPurchase, plan.bill?.unit),
-    details: detailsOf(plan),
+    tone: "warn",
+    figure: priceText(priceOf(shown), bill?.unit) ?? "",
+    headline: `${purchaseHead(purchase)}: ${finding}`,
+    certainty: certaintyOf(purchase),
+    purchases:
+      shown.items.length > 0 ? purchaseTable(purchaseHead(purchase), shown, bill?.unit, headroom) : undefined,
+    details,
     but: purchase?.checked?.gate?.open.length
       ? "With this option, the failure gate does not pass."
       : undefined,
@@ -37,59 +64,20 @@ export function soFarAnswer(plan: PlanSoFar): SearchAnswer {
   };
 }
 
-function todaysVerdictText({ cell: { verdict, goals } }: PlanSoFar["today"]): string {
-  const budgets = goals.length > 0 ? goalsText(goals) : "a budget";
-  switch (verdict) {
-    case "met":
-      return "in a first run, today’s system meets its budgets";
-    case "undecided":
-      return `it is undecided whether today’s system meets ${budgets}`;
-    case "overloaded":
-      return "today’s system is overloaded";
-    case "missed":
-      return `today’s system misses ${budgets}`;
-  }
+function certaintyOf(purchase: OptionSoFar | undefined): string {
+  if (purchase === undefined) return "This is arithmetic. No run has confirmed it yet.";
+  if (purchase.checked === undefined) return "It has passed a trial, but is not checked yet.";
+  const { verdict, goals } = purchase.cell;
+  if (verdict === "met") return "It has met all budgets in a check.";
+  return `A verdict on ${goals.length > 0 ? goalsText(goals) : "its budgets"} is still missing.`;
 }
 
-function detailsOf({ today, purchase, isWithoutFaults }: PlanSoFar): string[] {
-  const { cell, items } = purchase ?? today;
-  const details = today.cell.why === undefined ? [] : [`${capitalised(today.cell.why)}.`];
-  if (isDegraded(cell)) {
-    const degradation = `${visibleShareText(cell.degraded ?? 0)} of responses are degraded.`;
-    details.push(items.length > 0 ? `With that purchase, ${degradation}` : degradation);
-  }
-  if (isWithoutFaults) details.push("No tested purchase meets the budgets with the scenario’s faults.");
-  return details;
-}
-
-function purchaseText(plan: PlanSoFar, purchase: Purchase): string {
-  const { cell, checked } = purchase;
-  const addition = addText(priceOf(purchase), plan.bill?.unit);
-  if (checked === undefined) return `The best purchase so far, which is not checked: ${addition}.`;
-  // If today's system is enough, the purchase may turn out to be only an offer.
-  const isAdvised =
-    isConfirmed(cell, checked.gate) && !plan.isWithoutFaults && plan.today.cell.verdict !== "met";
-  const label = isAdvised ? "Recommended" : `For the option “${PURPOSE_NAMES[checked.purpose]}”`;
-  const doubt = cell.verdict === "met" ? "" : ` A verdict on ${goalsText(cell.goals)} is still missing.`;
-  return `${label}: ${addition}.${doubt}`;
-}
-
-/** The head of a purchase's column. */
-export const purchaseHead = ({ checked }: Purchase): string =>
-  checked ? capitalised(PURPOSE_NAMES[checked.purpose]) : "Best so far";
-
-/** A size and its place, followed by what is needed, what there is, and what to buy. An amount is a share of today's. */
-export function sizeRow({
-  what,
-  place,
-  isCounted,
-  needed,
-  today,
-  bought,
-}: PlanSoFar["sizes"][number]): string[] {
-  const text = (count: number) => (isCounted ? countText(Math.ceil(count)) : percentText(count / today, 2));
-  const name = capitalised(place ? `${what} in ${place}` : what);
-  return [name, text(needed), text(today), bought > today ? `+${text(bought - today)}` : ""];
+/** The name of the purchase so far; without one, that of the estimate. */
+export function purchaseHead(purchase: OptionSoFar | undefined): string {
+  if (purchase?.checked === undefined) return purchase ? "Best so far" : "Estimate";
+  return purchase.checked.isRecommended
+    ? "Recommended"
+    : capitalised(PURPOSE_NAMES[purchase.checked.purpose]);
 }
 
 const TO_COME: Readonly<Record<Stage, string>> = {
@@ -119,7 +107,7 @@ export function soFarFacts(plan: PlanSoFar): Fact[] {
   return facts;
 }
 
-function optionTexts(option: Pick<Purchase, "items">, unit: string | undefined): string[] {
+function optionTexts(option: Pick<PurchaseSoFar, "items">, unit: string | undefined): string[] {
   if (option.items.length === 0) return ["Nothing has to be bought."];
   return [`${capitalised(addText(priceOf(option), unit))}:`, ...changeTexts(option.items).map(capitalised)];
 }

@@ -12,16 +12,18 @@ interface OptionToWrite {
 export function optionsToWrite(result: CapacityResult): OptionToWrite[] {
   const { order } = result;
   const options = optionsOf(result);
-  if (order === undefined || options?.advised === undefined) return [];
+  const best = options?.advised ?? options?.purchase;
+  if (order === undefined || options === undefined || best === undefined) return [];
   const toWrite = (purpose: OptionToWrite["purpose"], option: Option): OptionToWrite => {
     // A change of design follows the choices.
     const { sets = [] } = order.choices[options.all.indexOf(option)] ?? order.redesign ?? {};
     return { purpose, letter: option.letter, changes: sets };
   };
-  const isRecommended =
-    !options.isGateOpen && !options.isWithoutFaults && cellOf(options.advised, "planned")?.verdict === "met";
-  const wanted = [toWrite(isRecommended ? "recommended" : "not-passed", options.advised)];
+  const { advised, isGateOpen, isWithoutFaults, isConditional } = options;
+  const hasPassed = cellOf(advised, "planned")?.verdict === "met" && !isGateOpen && !isWithoutFaults;
+  const wanted = [toWrite(hasPassed && !isConditional ? "recommended" : "not-passed", best)];
   const surviving = survivingOption(options);
-  if (surviving !== undefined && surviving !== options.advised) wanted.push(toWrite("survives", surviving));
+  if (surviving !== undefined && surviving !== options.advised && !isConditional)
+    wanted.push(toWrite("survives", surviving));
   return wanted.filter(({ changes }) => changes.length > 0);
 }

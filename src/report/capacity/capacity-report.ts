@@ -4,9 +4,10 @@ import { factsOf } from "../../findings/capacity/facts.ts";
 import { utilisationsOf } from "../../findings/capacity/load-columns.ts";
 import { isWithheld } from "../../findings/capacity/loads.ts";
 import { nextCommands } from "../../findings/capacity/next-commands.ts";
-import { letterAt, planCaseText } from "../../findings/capacity/order-table.ts";
+import { cellOf, optionsOf } from "../../findings/capacity/options.ts";
+import { headroomOf, letterAt, planCaseText } from "../../findings/capacity/order-table.ts";
 import { purchaseTable } from "../../findings/capacity/purchase-table.ts";
-import { atText, busyText, perSecondText } from "../../findings/capacity/search-words.ts";
+import { atText, busyText, flagsText, perSecondText } from "../../findings/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { CaseResult, Order } from "../../result/capacity/order.ts";
@@ -20,11 +21,13 @@ import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { counted, figureWords, share } from "../words.ts";
 import { budgetCurves } from "./budget-curves.ts";
+import { budgetsSection } from "./budgets-section.ts";
 import { componentsSection } from "./components-section.ts";
 import { demandChart } from "./demand-chart.ts";
 import { optionsSection } from "./options-section.ts";
 import { purchasesMarkup } from "./purchases-markup.ts";
 import { factsMarkup, risksSection, searchPage } from "./search-page.ts";
+import { sheetSection } from "./sheet-section.ts";
 import { valueRungs } from "./value-rungs.ts";
 
 /** Maximum number of parts with a column in the table of all values. */
@@ -46,14 +49,35 @@ export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
   const files = (result.written ?? []).map((scenario) => [writtenLabel(scenario), scenario.file] as const);
   const utilisations = isShown ? utilisationsOf(result) : undefined;
   const answer = capacityAnswer(result);
+  const hasLimit = result.status !== "not searched";
+  const sheet = sheetSection(result.sheet);
+  const measured = [
+    axis === LOAD ? null : valueRungs(result),
+    hasLimit ? budgetCurves(result) : plannedBudgets(result),
+    risksSection(answer),
+    utilisations && componentsSection(utilisations.columns, utilisations.rows),
+    optionsSection(result),
+  ];
   return searchPage(tested, answer, {
     about: counted(runs + (order?.runs ?? 0), "run"),
-    picture: html`${isShown && [axis === LOAD ? null : valueRungs(result), budgetCurves(result), risksSection(answer), utilisations && componentsSection(utilisations.columns, utilisations.rows), optionsSection(result)]}
+    flags: flagsText(result),
+    // The sheet explains a purchase, but a limit is explained by its curves.
+    picture: html`${order && sheet}${isShown && measured}${!order && sheet}
 ${facts.length > 0 && html`<section><h2>What this rests on</h2>${factsMarkup(facts, [...files, ...nextCommands(result)])}</section>`}`,
-    all: `${order ? "itemised costs, " : ""}commands, and all tested values`,
+    all: `${order ? "itemised costs, " : ""}${hasLimit ? "commands, and all tested values" : "the traffic, and commands"}`,
     table: html`${isShown && html`${demandChart(result)}${run && mapOf(result, run)}`}${order && optionDetails(order)}
-${afterFailures.map(({ label, command }) => commandBlock(label, command))}${valueTable(result)}`,
+${afterFailures.map(({ label, command }) => commandBlock(label, command))}${hasLimit && valueTable(result)}`,
   });
+}
+
+/** The metrics of each option that was simulated as planned. */
+function plannedBudgets(result: CapacityResult): Markup | null {
+  const columns = (optionsOf(result)?.all ?? []).flatMap((option, i) => {
+    const cell = cellOf(option, "planned");
+    const name = i === 0 ? "Today’s system" : `Option ${option.letter}`;
+    return cell?.seeds ? { head: [name, counted(cell.seeds, "seed")] as const, cell } : [];
+  });
+  return columns.length > 0 ? budgetsSection(result.budgets, columns) : null;
 }
 
 /** How full each part is when the system carries as much as it can. */
@@ -68,7 +92,7 @@ function optionDetails(order: Order): Markup {
   const { choices, recommended, redesign, unmet, bill } = order;
   const command = (cell: CaseResult) =>
     commandBlock(
-      `${capitalised(cell.failure?.label ?? planCaseText(order, cell.case))} (${cell.verdict}, ${counted(cell.seeds, "seed")})`,
+      `${capitalised(cell.failure?.label ?? planCaseText(headroomOf(order), cell.case))} (${cell.verdict}, ${counted(cell.seeds, "seed")})`,
       cell.command,
     );
   const options = [...choices, ...(redesign ? [{ ...redesign, items: [] }] : [])].map(
@@ -83,7 +107,8 @@ const UTILISATION_NOTE =
 
 function valueTable(result: CapacityResult): Markup {
   const { budgets, proven, system, axis } = result;
-  const parts = (system?.parts ?? []).slice(0, PARTS_MAX);
+  // A plan has its utilisations in "What fills up", which counts them in another way.
+  const parts = result.order ? [] : (system?.parts ?? []).slice(0, PARTS_MAX);
   const ofLoad = axis === LOAD ? system : undefined;
   return tableMarkup({
     caption: "Each tested value, over all of its runs",

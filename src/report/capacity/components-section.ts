@@ -13,7 +13,7 @@ import { withNbsp } from "../words.ts";
 import { columnHeads, small } from "./options-section.ts";
 
 const PEAKS =
-  "Peak utilisation in one run, in the busiest set, region or direction. Periods with faults count.";
+  "Peak utilisation in one run, in the busiest set, region or direction. Periods with faults count. A saturated component holds traffic back from those behind it, so these may be busier after a purchase.";
 const QUEUES = "A queue is at its limit only when its lag is, however busy its consumers are.";
 
 /** A row of bars for each kind of component. */

@@ -8,6 +8,7 @@ import { tableMarkup } from "../table-markup.ts";
 import { counted } from "../words.ts";
 import { rungs } from "./rungs.ts";
 import { searchPage } from "./search-page.ts";
+import { sheetSection } from "./sheet-section.ts";
 
 /** A search for the cheapest mix as one HTML file: the mix, and why cheaper mixes fail. */
 export function renderMix(result: MixResult): string {
@@ -18,10 +19,11 @@ export function renderMix(result: MixResult): string {
     html`<section><h2>How certain this is</h2><p>${escapeControls(answer.more.join(" "))}</p></section>`;
   return searchPage(tested, answer, {
     about: `${counted(runs, "run")} of ${mixes.length} mixes`,
-    picture: result.tooCoarse
-      ? null
-      : html`${bars(result)}
-<div class="below">${money(result)}${certainty}</div>`,
+    picture: html`${
+      !result.tooCoarse &&
+      html`${bars(result)}
+<div class="below">${money(result)}${certainty}</div>`
+    }${sheetSection(result.sheet)}`,
     all: "all tested mixes",
     table: html`${tableMarkup(mixTable(result))}${notes.map((note) => html`<p class="note">Note: ${escapeControls(note)}.</p>`)}`,
   });

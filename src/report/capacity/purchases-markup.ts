@@ -1,8 +1,8 @@
 import type { PurchaseLine, PurchaseTable } from "../../findings/capacity/purchase-table.ts";
-import { capitalised } from "../../result/text/message.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { type PageCell, type PageTable, tableMarkup } from "../table-markup.ts";
+import { withNbsp } from "../words.ts";
 
 interface Column {
   readonly head: string;
@@ -44,16 +44,16 @@ const columnsOf = ({ name, unit, lines }: PurchaseTable): Column[] => [
   },
   { head: unit ?? "", isShown: unit !== undefined, cells: ({ price }) => [priceMarkup(price)] },
   {
-    head: "Without it",
-    isShown: lines.some(({ without }) => without !== undefined),
-    cells: ({ without = "" }) => [capitalised(without)],
+    head: "Why",
+    isShown: lines.some(({ reason }) => reason !== undefined),
+    cells: ({ reason = "" }) => [html`${withNbsp(escapeControls(reason))}`],
   },
 ];
 
 /** A phone has no room for the column of reasons, and shows a line below the purchase instead. */
-function marksOf({ values, without }: PurchaseLine): NonNullable<PageTable["marks"]> {
+function marksOf({ values, reason }: PurchaseLine): NonNullable<PageTable["marks"]> {
   return values.map((_, i) => ({
     tone: i === 0 ? "opening" : undefined,
-    more: without !== undefined && i === values.length - 1 ? [`Without it, ${without}.`] : [],
+    more: reason !== undefined && i === values.length - 1 ? [reason] : [],
   }));
 }

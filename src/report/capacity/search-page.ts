@@ -17,6 +17,8 @@ export function searchPage(
   shown: {
     /** The number of runs: "35 runs at 9 loads". */
     readonly about: string;
+    /** Words for the options of the runs, instead of the bare list. */
+    readonly flags?: string;
     readonly picture: Markup | null;
     /** The title of the folded table. */
     readonly all: string;
@@ -28,7 +30,7 @@ export function searchPage(
     kind: "capacity",
     name: scenario.name,
     description: scenario.description,
-    about: `${about}${flags.length === 0 ? "" : `, ${flags.join(" ")}`}; hongbao ${engine.version}`,
+    about: `${about}${shown.flags ?? (flags.length === 0 ? "" : `, ${flags.join(" ")}`)}; hongbao ${engine.version}`,
     top: searchTop("Simulated capacity", scenario.name, answer),
     sections: [],
     body: html`${picture}
@@ -47,14 +49,14 @@ export const risksSection = ({ risks }: SearchAnswer): Markup | undefined =>
   html`<section><h2>${risks.label}</h2><ul class="risks">${risks.texts.map((text) => html`<li>${withKeys(withNbsp(text))}</li>`)}</ul></section>`;
 
 export function searchTop(kind: string, name: string, answer: SearchAnswer): Markup {
-  const { tone, headline, purchase, purchases, details, but } = answer;
+  const { tone, headline, purchase, purchases, certainty, details, but } = answer;
   const figure = headline.includes(answer.figure) ? answer.figure : "";
   const at = headline.indexOf(figure);
   const before = headline.slice(0, at);
   const after = withNbsp(headline.slice(at + figure.length));
   return html`<header class="top of-search"><p class="kicker"><b>${kind}:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
 <h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${withNbsp(escapeControls(figure))}</em>${escapeControls(after)}</bdi></h1>
-<p class="stand">${purchase && html`<b><bdi>${withKeys(withNbsp(purchase))}</bdi></b> `}<bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p>${purchases && purchasesMarkup(purchases)}</header>`;
+${certainty && html`<p class="certainty"><bdi>${withNbsp(escapeControls(certainty))}</bdi></p>`}<p class="stand">${purchase && html`<b><bdi>${withKeys(withNbsp(purchase))}</bdi></b> `}<bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p>${purchases && purchasesMarkup(purchases)}</header>`;
 }
 
 /** Keys of the scenario stand between backticks. */

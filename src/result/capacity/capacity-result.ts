@@ -5,6 +5,7 @@ import { curveSchema } from "./curve.ts";
 import { excludedSchema } from "./exclusion.ts";
 import { failureLimitSchema } from "./failure-limit.ts";
 import { orderSchema } from "./order.ts";
+import { sheetSchema } from "./sheet.ts";
 import { systemSchema } from "./system.ts";
 import { tooCoarseSchema } from "./too-coarse.ts";
 
@@ -28,9 +29,9 @@ export const capacityResultSchema = z.strictObject({
   assumes: z.string().optional(),
   /**
    * found: the limit is within the range. Otherwise all budgets are met at both ends, or at neither end, or a budget has no data at
-   * an end.
+   * an end. A plan that ends with its recommendation has not searched for the limit.
    */
-  status: z.enum(["found", "all hold", "none holds", "no data"]),
+  status: z.enum(["found", "all hold", "none holds", "no data", "not searched"]),
   /** Whether `from` passed a check, and is the smallest size that the scenario accepts. It is the answer then. */
   isLeast: z.literal(true).optional(),
   /** Whether the limit is the largest or the smallest value at which all budgets are met; null without a limit in the range. */
@@ -75,9 +76,11 @@ export const capacityResultSchema = z.strictObject({
   runs: z.number(),
   /** Notes for the reader, such as too few runs, or figures that do not change in one direction. */
   notes: z.array(z.string()),
+  /** Absent for labs. */
+  sheet: sheetSchema.optional(),
   /** Absent for labs whose clients wait for answers, and in older results. */
   system: systemSchema.optional(),
-  /** The purchases for a plan. Absent without a plan, for labs, at a scale that is too coarse, and in older results. */
+  /** The purchases for a plan. Absent without a plan, for labs, and with ambiguous input. */
   order: orderSchema.optional(),
   /** The user's scenario with options of the plan. Absent if none was written. */
   written: z.array(writtenScenarioSchema).optional(),

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { searchedBudgetSchema, sweepResultSchema } from "../sweep/sweep-result.ts";
 import { excludedSchema } from "./exclusion.ts";
+import { sheetSchema } from "./sheet.ts";
 import { tooCoarseSchema } from "./too-coarse.ts";
 
 export const MIX_FORMAT = "hongbao-mix";
@@ -56,6 +57,8 @@ export const mixResultSchema = z.strictObject({
       broken: z.array(z.string()),
     }),
   ),
+  /** Absent for labs. */
+  sheet: sheetSchema.optional(),
   runs: z.number(),
   notes: z.array(z.string()),
   tested: sweepResultSchema,

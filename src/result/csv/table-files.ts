@@ -11,3 +11,5 @@ export const RUN_TABLE_FILES: readonly string[] = [
 ].flatMap((names) => names.split(" ").map((name) => `${name}.csv`));
 
 export const SWEEP_TABLE_FILES: readonly string[] = ["points.csv", "runs.csv"];
+
+export const SHEET_FILE = "sheet.csv";

@@ -25,6 +25,9 @@ export interface UtilisationRow {
   readonly busy: Values;
 }
 
+/** What tells the resource of a row from others. */
+export type ResourceId = Pick<UtilisationRow, "kind" | "part" | "name">;
+
 /** A resource is saturated if it is at least this busy. */
 export const FULL = 0.985;
 

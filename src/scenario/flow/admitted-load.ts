@@ -6,6 +6,7 @@ import { mostServers, serverCount } from "../services/work.ts";
 import { ADMIT_ALL, type Admission } from "./admission.ts";
 import type { PlacedLoad } from "./busiest-region.ts";
 import { computeLoad, estimateLoad, inPlaces, type LoadEstimate, rateOf } from "./flow.ts";
+import type { StartRates } from "./rates.ts";
 import type { LoadBound } from "./work-loads.ts";
 
 /** A burst allowance is spread over this time, so that a quota for an hour does not limit a short peak [s]. */
@@ -21,12 +22,20 @@ const PRECISION = 1e-3;
  *
  * @param during estimates the lowest load in this period, instead of the load at the peak of all traffic
  */
-export function admittedLoad(scenario: Scenario, during?: Span): LoadEstimate {
-  const bound: LoadBound = during === undefined ? { kind: "peak" } : { kind: "lowest", during };
-  let load = bound.kind === "peak" ? estimateLoad(scenario) : computeLoad(scenario, bound, ADMIT_ALL);
+export const admittedLoad = (scenario: Scenario, during?: Span): LoadEstimate =>
+  settledLoad(scenario, during === undefined ? { kind: "peak" } : { kind: "lowest", during }, true);
+
+/** The load that passes the system's own token buckets. The limits of external services would hide the demand behind them. */
+export const demandedLoad = (scenario: Scenario, rates: StartRates): LoadEstimate =>
+  settledLoad(scenario, { kind: "peak", rates }, false);
+
+function settledLoad(scenario: Scenario, bound: LoadBound, hasPartnerLimits: boolean): LoadEstimate {
+  const isUsual = bound.kind === "peak" && bound.rates === undefined;
+  let load = isUsual ? estimateLoad(scenario) : computeLoad(scenario, bound, ADMIT_ALL);
   let admission = ADMIT_ALL;
   for (let round = 0; round < ROUNDS_MAX; round++) {
-    const next = nextAdmission(scenario, load, admission, bound.kind === "peak");
+    const limited = hasPartnerLimits ? load : { ...load, partners: new Map() };
+    const next = nextAdmission(scenario, limited, admission, bound.kind === "peak");
     if (isSettled(admission, next)) break;
     admission = next;
     load = computeLoad(scenario, bound, admission);

@@ -46,6 +46,14 @@ export interface PartLoad<Kind extends OfferedLoad = OfferedLoad> {
 export const rateOf = (part: Pick<PartLoad, "loads"> | undefined): number =>
   sum(part?.loads ?? [], ({ rateRps }) => rateRps);
 
+interface DatabaseLoad {
+  /** The load of the primary, and then that of each replica. */
+  readonly instances: readonly PartLoad<WorkLoad>[];
+  /** The index of the busiest of these. */
+  readonly busiest: number;
+  readonly writesRps: number;
+}
+
 /** The load of all components, computed without a simulation and without retries. */
 export interface LoadEstimate {
   readonly access: PartLoad<WorkLoad>;
@@ -57,8 +65,7 @@ export interface LoadEstimate {
   readonly reads: PartLoad;
   /** For a database, the load of its busiest instance. */
   readonly services: ReadonlyMap<string, PartLoad<WorkLoad>>;
-  /** For each database, the index of its busiest instance, and the rate of writes. */
-  readonly databases: ReadonlyMap<string, { readonly busiest: number; readonly writesRps: number }>;
+  readonly databases: ReadonlyMap<string, DatabaseLoad>;
   /** External services, with their load by caller: the names of queues, and "" for all other callers together. */
   readonly partners: ReadonlyMap<string, PartLoad>;
   /** The queues that the scenario defines. */
@@ -210,11 +217,15 @@ function queueLoads(scenario: Scenario, loads: WorkLoads): LoadEstimate["queues"
 
 /** Mean time that a consumer needs for a message: that of its call, or else of its own work. */
 function messageMs({ partners = {} }: Scenario, spec: QueueSpec, { atServices }: WorkLoads): number {
-  const { batch, serviceTime, calls = "", prefetch = batch.size } = spec;
+  const { calls = "" } = spec;
   const service = atServices.find(({ kind }) => kind === calls);
   if (service !== undefined) return service.heldMs;
   const partner = partners[calls];
-  if (partner !== undefined) return meanMs(partner.serviceTime);
+  return partner === undefined ? ownMessageMs(spec) : meanMs(partner.serviceTime);
+}
+
+/** Mean time that a consumer without a call works on a message. */
+export function ownMessageMs({ batch, serviceTime, prefetch = batch.size }: QueueSpec): number {
   return batch.serviceTime === undefined
     ? meanMs(serviceTime)
     : meanMs(batch.serviceTime) / Math.min(batch.size, prefetch);
@@ -238,7 +249,7 @@ function withBusiestInstances(scenario: Scenario, totals: Omit<LoadEstimate, "da
     const busiest = maxIndex(instances, utilisationOf(total) > 0 ? utilisationOf : busyPlaces);
     services.set(name, instances[busiest] ?? total);
     const writes = total.loads.filter(({ kind }) => queryKind(scenario, kind) === "writes");
-    return { busiest, writesRps: sum(writes, ({ rateRps }) => rateRps) };
+    return { instances, busiest, writesRps: sum(writes, ({ rateRps }) => rateRps) };
   });
   return { ...totals, services, databases };
 }

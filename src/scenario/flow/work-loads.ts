@@ -22,11 +22,12 @@ import { accessTimeOf } from "../steps.ts";
 import { type Admission, admittedWorkIn } from "./admission.ts";
 import { traverseCalls } from "./call-graph.ts";
 import { callsOf, logicMs, messagesTo, type WorkStep } from "./operations.ts";
-import { begunIn } from "./rates.ts";
+import { begunIn, type StartRates } from "./rates.ts";
 import { meanMs, timesHeld } from "./times.ts";
 
-/** Which load to estimate: that at the peak of all traffic, or a lower bound for a period. */
-export type LoadBound = { readonly kind: "peak" } | { readonly kind: "lowest"; readonly during: Span };
+/** Which load to estimate: that at the peak of all traffic or at given rates of requests, or a lower bound for a period. */
+export type LoadBound =
+  { readonly kind: "peak"; readonly rates?: StartRates } | { readonly kind: "lowest"; readonly during: Span };
 
 /** The load that a kind of work puts on a component. */
 export interface OfferedLoad {
@@ -143,7 +144,10 @@ function accessLoads(scenario: Scenario, bound: LoadBound, rules: CallRules): Wo
   const { admission, admitted, heldTimes } = rules;
   const stepsOf = (request: string) => (requests[request]?.does ?? []) as readonly WorkStep[];
   const succeededShare = (request: string) => admission.access * admitted(stepsOf(request), ACCESS).completed;
-  const offered = begunIn(scenario, bound.kind === "lowest" ? bound.during : undefined, succeededShare);
+  const offered =
+    bound.kind === "lowest"
+      ? begunIn(scenario, bound.during, succeededShare)
+      : (bound.rates ?? begunIn(scenario, undefined, succeededShare));
   const loadOf = (kind: string, offeredRps: number, steps: readonly WorkStep[], moreTries = 0): WorkLoad => {
     const workMs = meanMs(accessTimeOf(kind, scenario));
     const { work } = admitted(steps, ACCESS);

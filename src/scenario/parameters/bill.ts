@@ -8,6 +8,7 @@ import { carrierLinkKey, isUndescribed, lineKey, WAYS, type Way } from "../defau
 import { setCount, valuesByHand } from "../names.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
 import { totalOf } from "../parts/access.ts";
+import { settingOfQueue } from "../parts/actions.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
 import { mostServers, type ServiceSpec, serverCount } from "../services/work.ts";
@@ -141,7 +142,7 @@ function carrierLinksIn(scenario: Scenario): Part[] {
 function consumersIn(scenario: Scenario): Part[] {
   const hasEffect = effectsIn(scenario);
   const count = sum(queuesByName(scenario.queues), ([name, { consumers, spareConsumers = 0, isShared }]) => {
-    const written = consumers + spareConsumers;
+    const written = Math.max(consumers + spareConsumers, ...valuesByHand(scenario, settingOfQueue(name)));
     return written < NO_LIMIT && hasEffect(`queues.${name}`)
       ? written * (isShared ? 1 : setCount(scenario))
       : 0;

@@ -1,8 +1,9 @@
 /** Which links of carriers a purchase enlarges. Plans, fixes and the survey all get them here. */
 import { extent, max } from "d3-array";
 import { isMemberNamed } from "../../result/component-id.ts";
-import { areEquallyBusy, type Headroom, offeredLoad } from "../../result/parts/headroom.ts";
+import { areEquallyBusy } from "../../result/parts/headroom.ts";
 import { CARRIER_LINKS } from "../../result/parts/kinds.ts";
+import type { ResourceId } from "../../result/parts/utilisation.ts";
 import { carrierLinkKey, isUndescribed, type Way } from "../defaults/undescribed-sizes.ts";
 import type { Scenario } from "../scenario.ts";
 
@@ -15,23 +16,25 @@ export interface CarrierLinks {
   readonly isCommon: boolean;
 }
 
+/** The work that comes to a resource, as a share of its capacity. A congested link may be hardly busier than others, but it loses messages. */
+export interface ResourceLoad {
+  readonly resource: ResourceId;
+  readonly load: number;
+}
+
 /**
  * The links of one direction that can be bought. Carriers without a link of their own grow together if they are equally busy. Otherwise
  * each is bought alone, so that one congested carrier does not enlarge the others.
  *
- * @param rooms the components of a run; without any, the carriers count as equally busy
+ * @param loads without any, the carriers count as equally busy
  */
-export function linksToBuy(scenario: Scenario, way: Way, rooms: readonly Headroom[]): CarrierLinks[] {
+export function linksToBuy(scenario: Scenario, way: Way, loads: readonly ResourceLoad[]): CarrierLinks[] {
   const { carriers } = scenario;
   const link = `${way}link` as const;
   const single = (id: string, bandwidth: number) => ({ way, bandwidth, carriers: [id], isCommon: false });
-  const ofWay = rooms.filter(({ load }) => load.kind.larger.includes(CARRIER_LINKS[way].common));
-  // A congested link may be hardly busier than the others, but it loses messages.
+  const ofWay = loads.filter(({ resource }) => resource.kind.larger.includes(CARRIER_LINKS[way].common));
   const demandOf = (id: string) =>
-    max(
-      ofWay.filter(({ load }) => isMemberNamed(load.part, id)),
-      offeredLoad,
-    ) ?? 0;
+    max(ofWay, ({ resource, load }) => (isMemberNamed(resource.part, id) ? load : 0)) ?? 0;
 
   const ownLinks = carriers.entries.flatMap((entry) =>
     entry[link] === undefined ? [] : single(entry.id, entry[link].bandwidth),

@@ -1,6 +1,6 @@
 import { groups, sum } from "d3-array";
 import { isMemberNamed } from "../../result/component-id.ts";
-import type { Headroom } from "../../result/parts/headroom.ts";
+import { type Headroom, offeredLoad } from "../../result/parts/headroom.ts";
 import {
   CARRIER_LINKS,
   mapWords,
@@ -12,7 +12,7 @@ import {
   withName,
   wordsOfSize,
 } from "../../result/parts/kinds.ts";
-import type { UtilisationRow } from "../../result/parts/utilisation.ts";
+import type { ResourceId } from "../../result/parts/utilisation.ts";
 import { withWrittenServices, writtenKey } from "../../result/service-key.ts";
 import { listText } from "../../result/text/listed.ts";
 import { withDatabaseMachines } from "../databases/machines.ts";
@@ -31,7 +31,7 @@ import { firstServers, serverCount } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { addedCost } from "./bill.ts";
-import { type CarrierLinks, linksToBuy, withBandwidth } from "./carrier-links.ts";
+import { type CarrierLinks, linksToBuy, type ResourceLoad, withBandwidth } from "./carrier-links.ts";
 import { type NumberPlace, placesAt } from "./places-at.ts";
 
 /** A number or a size of a part in a scenario, which can be changed. */
@@ -56,7 +56,7 @@ export interface SizeParameter extends SizeWords {
 }
 
 /** Whether more of a size adds capacity to a resource. */
-export const enlarges = ({ kinds, name, links }: SizeParameter, load: UtilisationRow): boolean =>
+export const enlarges = ({ kinds, name, links }: SizeParameter, load: ResourceId): boolean =>
   kinds.includes(load.kind) &&
   (links?.carriers.some((id) => isMemberNamed(load.part, id)) ?? (name ?? load.name) === load.name);
 
@@ -70,8 +70,15 @@ export const isServers = ({ key, name }: Pick<SizeParameter, "key" | "name">): b
  *
  * @param rooms the components of a run, which show whether carriers need different bandwidths
  */
-export function sizeParametersOf(scenario: Scenario, rooms: readonly Headroom[] = []): SizeParameter[] {
-  const links = WAYS.flatMap((way) => linksToBuy(scenario, way, rooms));
+export const sizeParametersOf = (scenario: Scenario, rooms: readonly Headroom[] = []): SizeParameter[] =>
+  sizeParametersAt(
+    scenario,
+    rooms.map((room) => ({ resource: room.load, load: offeredLoad(room) })),
+  );
+
+/** Like `sizeParametersOf`, for loads that need not come from a run. */
+export function sizeParametersAt(scenario: Scenario, loads: readonly ResourceLoad[]): SizeParameter[] {
+  const links = WAYS.flatMap((way) => linksToBuy(scenario, way, loads));
   return [...links.map(sizeOfLinks), ...sizesBehindCarriers(scenario)];
 }
 

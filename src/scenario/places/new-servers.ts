@@ -2,7 +2,7 @@
 import { groups, least, sum } from "d3-array";
 import { nameAndQualifiers, ownerOf } from "../../result/component-id.ts";
 import { distributeByShares } from "../../result/distribute.ts";
-import type { UtilisationRow } from "../../result/parts/utilisation.ts";
+import type { ResourceId } from "../../result/parts/utilisation.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import type { Scenario } from "../scenario.ts";
 import { regionOfCampus, regionOfPlace } from "./locations.ts";
@@ -10,7 +10,7 @@ import { regionOfCampus, regionOfPlace } from "./locations.ts";
 type Regions = Pick<Scenario, "regions">;
 
 /** The id of the region that needs servers if this service or access cluster is saturated. */
-export function regionOfServers({ regions }: Regions, { kind, part }: UtilisationRow): string | undefined {
+export function regionOfServers({ regions }: Regions, { kind, part }: ResourceId): string | undefined {
   if (regions.length === 1) return regions[0]?.id;
   if (kind.family === "clusters") return regions[regionOfCampus({ regions }, ownerOf(part))]?.id;
   return nameAndQualifiers(part)[1];

@@ -65,16 +65,12 @@ export function connectionDemands(
     const database = scenario.databases?.[to];
     const all = (callers.get(to) ?? []).flatMap((from): PoolDemand[] => {
       const caller = services[from] as ServiceSpec;
-      const { pool, poolMin = pool, poolTo } = caller.calls[to] ?? {};
+      const { pool, poolMin = pool } = caller.calls[to] ?? {};
       if (pool === undefined || poolMin === undefined || !callsOfService(caller).includes(to)) return [];
       const usual = usualServers(from, caller, scenario);
       const most = Math.max(usual, ...serversInUpdates(from, caller, scenario));
       const servers = Math.ceil(moreServers * most);
-      const shards = shardsCalledBy(caller, called, scenario);
-      const places =
-        poolTo === "server" && database === undefined
-          ? (shards * serverCount(called, scenario)) / groupCount(called, scenario)
-          : shards;
+      const places = poolsOfServer(scenario, caller, to);
       const poolEach = pool * places;
       const used = connectionsUsed(times, flow, from, to);
       const openEach = Math.min(poolEach, Math.max(poolMin * places, likelyMaximum(used / servers)));
@@ -90,6 +86,15 @@ export function connectionDemands(
       },
     ];
   });
+}
+
+/** Number of pools that a server keeps for its calls to a service: one for each shard, or for each server. A database counts as one. */
+export function poolsOfServer(scenario: Scenario, caller: ServiceSpec, to: string): number {
+  const called = scenario.services?.[to];
+  if (called === undefined) return 1;
+  const shards = shardsCalledBy(caller, called, scenario);
+  const isToEachServer = caller.calls[to]?.poolTo === "server" && scenario.databases?.[to] === undefined;
+  return isToEachServer ? (shards * serverCount(called, scenario)) / groupCount(called, scenario) : shards;
 }
 
 /** A server keeps a pool to each instance of a database that it sends queries to. Returns the pools of the instance that has most. */
@@ -165,7 +170,7 @@ function connectionsUsed({ ofCall }: WorkTimes, flow: LoadEstimate, from: string
 export const SURGE = 1.25;
 
 /** The most that chance makes of this mean: three standard deviations more. */
-const likelyMaximum = (mean: number): number => Math.ceil(mean + 3 * Math.sqrt(mean));
+export const likelyMaximum = (mean: number): number => Math.ceil(mean + 3 * Math.sqrt(mean));
 
 /**
  * For each pool the largest size with which all connections fit, even if every pool is full, as `--set` takes it. All pools shrink by the

@@ -149,7 +149,7 @@ test("A queue's lag is compared with a budget only in that budget's period.", as
 
 test("The busiest component of one period is no bottleneck if another period of the miss has a saturated component.", async () => {
   // The first period is an outage while web is 75 % busy. In the second, a spike saturates search.
-  const result = await shopTrials([
+  const trials = shopTrials([
     "run.to=120s",
     "traffic={page: {background: [{rate: 15/s}]}, find: {background: [{from: 80s, to: 100s, rate: 20/s}]}}",
     "requests={page: {does: [call: web, call: pay]}, find: {does: [call: search]}}",
@@ -157,9 +157,12 @@ test("The busiest component of one period is no bottleneck if another period of 
     "services.search={servers: 1, threads: 5, queue: 5, cores: 1, does: [logic: 100ms]}",
     "faults=[{kind: loseServers, service: pay, at: 20s, for: 10s}]",
     "budgets=[{id: up, figure: availability, min: 99%}]",
-  ]).result([]);
+  ]);
+  const result = await trials.result([]);
   expect(result.goals?.[0]?.miss?.periods).toHaveLength(2);
-  expect(bottlenecksOfMiss(result, "up").map(({ part }) => part)).toEqual(["service search"]);
+  expect(bottlenecksOfMiss(trials.scenarioAt([]), result, "up").map(({ part }) => part)).toEqual([
+    "service search",
+  ]);
 });
 
 test.each([
@@ -169,7 +172,7 @@ test.each([
   "If a service is saturated during a miss, the bottleneck is %s, whatever saturates it later.",
   async (_, does, part) => {
     // The budget covers only the spike. Later, web waits for a saturated search, and refuses more requests than before.
-    const result = await shopTrials([
+    const trials = shopTrials([
       "run.to=120s",
       "traffic={page: {background: [{from: 10s, to: 40s, rate: 22/s}]}, find: {background: [{from: 80s, to: 110s, rate: 60/s}]}}",
       "requests={page: {does: [call: web/page]}, find: {does: [call: web/find]}}",
@@ -177,7 +180,20 @@ test.each([
       "services.search={servers: 1, threads: 1, cores: 1, does: [logic: 200ms]}",
       "partners={provider: {serviceTime: 200ms, connections: 3}}",
       "budgets=[{id: fast, figure: latency, step: page, quantile: 90%, max: 500ms}]",
-    ]).result([]);
-    expect(bottlenecksOfMiss(result, "fast").map(({ part }) => part)).toEqual([part]);
+    ]);
+    const found = bottlenecksOfMiss(trials.scenarioAt([]), await trials.result([]), "fast");
+    expect(found.map(({ part }) => part)).toEqual([part]);
   },
 );
+
+test("A busier component that the requests of a budget never reach is not its bottleneck.", async () => {
+  const trials = shopTrials([
+    "traffic={page: {background: [{rate: 18/s}]}, find: {background: [{rate: 30/s}]}}",
+    "requests={page: {does: [call: web]}, find: {does: [call: search]}}",
+    "services.web.does=[logic: {exponential: 100ms}]",
+    "services.search={servers: 1, threads: 5, cores: 1, does: [logic: 100ms]}",
+    "budgets=[{id: fast, figure: latency, step: page, quantile: 90%, max: 300ms}]",
+  ]);
+  const found = bottlenecksOfMiss(trials.scenarioAt([]), await trials.result([]), "fast");
+  expect(found.map(({ part }) => part)).toEqual(["service web"]);
+});

@@ -1,17 +1,17 @@
 /** Counts of sizes that can be bought: whole steps, within the limits of the scenario. */
-import { countIn, type Layout, type Layouts, withCounts } from "./layout.ts";
-import type { Size } from "./sizes.ts";
+import { AMOUNT_GRAIN, countIn, type Layout, type Layouts, withCounts } from "./layout.ts";
+import type { Size } from "./size.ts";
 
-/** Amounts, such as bandwidths, are bought in this share of today's. Finer steps end so near a budget's limit that checks take long. */
-const AMOUNT_GRAIN = 0.1;
-
-export function roundedUp({ unit, today }: Size, count: number): number {
-  const grain = unit || AMOUNT_GRAIN * today;
+export function roundedUp({ unit, today, isLimit }: Size, count: number): number {
+  // Somebody has to ask for a higher limit, so it gets two digits.
+  const grain = isLimit
+    ? Math.max(unit, 10 ** (Math.floor(Math.log10(count)) - 1))
+    : unit || AMOUNT_GRAIN * today;
   return Number((grain * Math.ceil(count / grain - 1e-9)).toPrecision(12));
 }
 
 /** The larger count if there is none between the two. */
-export function halfway(size: Size, low: number, high: number): number {
+function halfway(size: Size, low: number, high: number): number {
   const middle = roundedUp(size, (low + high) / 2);
   return middle > low ? Math.min(middle, high) : high;
 }
@@ -27,4 +27,13 @@ export function enlarged(layouts: Layouts, layout: Layout, size: Size, wanted: n
     if (layouts.isValid(withCount(middle))) low = middle;
     else high = middle;
   return withCount(low);
+}
+
+/** Raises several sizes. Reading a scenario takes time, so one reading accepts all of them, if it can. */
+export function enlargedAll(layouts: Layouts, layout: Layout, wanted: ReadonlyMap<Size, number>): Layout {
+  const grown = [...wanted].filter(([size, count]) => count > countIn(layout, size));
+  if (grown.length === 0) return layout;
+  const all = new Map([...layout, ...grown.map(([size, count]) => [size, roundedUp(size, count)] as const)]);
+  if (layouts.isValid(all)) return all;
+  return grown.reduce((larger, [size, count]) => enlarged(layouts, larger, size, count), layout);
 }

@@ -1,177 +1,136 @@
+import { greatest } from "d3-array";
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
-import {
-  type Choice,
-  isDegraded,
-  NEXT_COMMANDS,
-  type Order,
-  type Redesign,
-} from "../../../result/capacity/order.ts";
+import { NEXT_COMMANDS, type Order } from "../../../result/capacity/order.ts";
 import { type Headroom, hasNoHeadroom } from "../../../result/parts/headroom.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { withoutUndefined } from "../../../result/without-undefined.ts";
-import { awaitAll } from "../../../run/await-all.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
+import { sheetOf } from "../../../scenario/sheet/sheet.ts";
 import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
+import { requiredCases } from "../failure-cases.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
-import { type CaseSimulator, FAILURE, labelOf, PLANNED } from "./cases.ts";
+import { partsBehind } from "./behind-miss.ts";
+import { type Case, FAILURE, labelOf, PLANNED } from "./cases.ts";
 import { choiceOf, type Row, rowsOf, surveyCommand } from "./choices.ts";
 import { roundedUp } from "./enlarged.ts";
 import { fewestServers } from "./give-back.ts";
 import { areEqual, countIn, type Layout, TODAY, withCounts } from "./layout.ts";
-import { hasRun, type Outcome, partsBehind } from "./outcome.ts";
+import { searchOtherOptions } from "./other-options.ts";
+import { hasRun, type Outcome } from "./outcome.ts";
 import { plannedDemand } from "./planned-demand.ts";
 import { PlanProgress } from "./progress.ts";
-import { CHECKS_MAX, isFound, lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
-import { purchasesIn } from "./reasons.ts";
+import { isFound, lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
+import { briefFaultsOf, explainedItems, raisedLimits, shortfallIn } from "./reasons.ts";
 import type { Recommendation } from "./recommend.ts";
-import { needsRedesign, redesignOf } from "./redesign.ts";
 import { nextBottleneck } from "./utilisations.ts";
 
-/** The table of options: a row for today's system, and one for each different purchase. */
-interface Comparison {
-  readonly rows: readonly Row[];
-  /** Why each item of the recommended option is needed. */
-  readonly reasons: Choice["purchases"];
+/** How much of a plan is wanted besides its recommendation. */
+export interface Extent {
+  readonly hasAllOptions: boolean;
+  readonly hasRedesign: boolean;
 }
 
 /**
- * Completes a capacity plan (an `Order`) after its recommendation: searches the other options, and then runs every option in every case.
- * `runs` is left to the caller.
+ * Completes a capacity plan (an `Order`) after its recommendation: searches the other options, if they are wanted, and then fills the table
+ * of options. `runs` is left to the caller.
  *
  * @param growth the planned load as a factor on today's
  */
 export async function findOrder(
   recommendation: Recommendation,
   growth: number,
+  extent: Extent,
   progress = new PlanProgress(recommendation.purchases.simulator.trials.options),
 ): Promise<Order> {
-  const { purchases, planned, chosen } = recommendation;
-  const [minimum, { surviving, redesign }, undegraded] = await awaitAll([
-    progress.stage("minimum", () => searchMinimum(recommendation)),
-    searchSurvivingOption(recommendation, progress),
-    progress.stage("fullAnswers", () => searchUndegradedOption(recommendation, progress)),
-  ]);
-  const required = recommendation.tried.filter(({ purpose }) => purpose !== "minimum");
-  const tried = [minimum, ...required, ...surviving, ...undegraded];
-  const comparison = await progress.stage("comparison", () => compareOptions(recommendation, tried));
+  const { purchases, chosen, closest, proposal } = recommendation;
+  const { simulator, arithmetic, layouts } = purchases;
+  const { tried, redesign } = extent.hasAllOptions
+    ? await searchOtherOptions(recommendation, extent.hasRedesign, progress)
+    : { tried: [...recommendation.unmet, ...(chosen ? [chosen] : [])], redesign: undefined };
+  const rows = await progress.stage("comparison", () => compareOptions(recommendation, tried, extent));
 
-  const { simulator, layouts } = purchases;
   const scenario = simulator.read([]);
-  const { rows } = comparison;
-  const recommendedRow = chosen && rows.find(({ layout }) => areEqual(layout, chosen.layout));
-  const recommendedLayout = recommendedRow?.layout ?? TODAY;
-  const recommendedSizes = layouts.grownIn(recommendedLayout);
+  const best = (chosen ?? closest) as Purchase;
+  const bestRow = rows.find(({ layout }) => areEqual(layout, best.layout)) as Row;
+  const recommendedLayout = chosen?.layout ?? TODAY;
+  const boughtIn = (layout: Layout) => layouts.grownIn(layouts.withRealLimits(layout));
   // Each option shows how busy the recommended sizes are. If nothing is to be bought, it shows the sizes of the largest option.
-  const shownSizes =
-    recommendedSizes.length > 0 ? recommendedSizes : layouts.grownIn(rows.at(-1)?.layout ?? TODAY);
+  const recommendedSizes = boughtIn(recommendedLayout);
+  const shownSizes = recommendedSizes.length > 0 ? recommendedSizes : boughtIn(rows.at(-1)?.layout ?? TODAY);
   const demand = plannedDemand(simulator, growth);
   const bill = billOf(scenario);
-  const todaysOutcome = rows[0]?.outcomes[0];
+  const { today } = recommendation;
   const undecidableBudgets = [
     ...new Set([...purchases.undecidable.values()].flat().map((id) => budgetIdOf({ id }))),
   ];
+  const isConditional = !areEqual(best.layout, layouts.withRealLimits(best.layout));
   return withoutUndefined<Order>({
     load: scenario.traffic.load ?? 1,
     growth: roundFigure(growth, "factor"),
     demand,
     start: scenario.run.from,
-    goals: requiredBudgets(planned.outcome),
+    goals: requiredBudgets(best.outcome),
     bill: bill ? { unit: bill.unit, total: bill.total } : null,
     reserve: recommendation.reserve,
-    assumption: recommendation.assumption,
-    failures: failuresRecord(simulator, recommendation.required.includes(FAILURE), rows),
+    assumption: recommendation.assumption(),
+    failures: failuresRecord(recommendation, extent, rows),
     choices: rows.map((row) => ({
       ...choiceOf(purchases, row, shownSizes, demand),
-      purchases: row === recommendedRow ? comparison.reasons : undefined,
+      ...(row === bestRow && explainedItems(arithmetic, best)),
     })),
-    recommended: recommendedRow ? rows.indexOf(recommendedRow) : null,
+    recommended: chosen ? rows.indexOf(bestRow) : null,
+    hasAllOptions: extent.hasAllOptions || undefined,
+    limits: raisedLimits(layouts, isConditional ? best : proposal),
+    isConditional: isConditional || undefined,
+    withRealLimits: recommendation.withRealLimits && shortfallIn(recommendation.withRealLimits.caseResult),
+    briefFaults: briefFaultsOf(layouts, best.layout, best.estimate),
+    afterLoss: afterLossOf(best.outcome, growth),
     gate: chosen?.outcome.gate,
     unmet: tried
       .filter((purchase) => !isFound(purchase))
-      .map((purchase) => unmetRecord(purchases, purchase, recommendedLayout)),
+      .map((purchase) => unmetRecord(purchases, purchase, best.layout)),
     redesign: redesign && { ...redesign, survey: surveyCommand(purchases, redesign.sets) },
-    next: chosen && recommendedRow ? nextBottleneck(chosen.outcome, recommendedSizes) : null,
+    next: chosen ? nextBottleneck(chosen.outcome, recommendedSizes) : null,
     withoutFaults: recommendation.withoutFaults,
     undecidable: undecidableBudgets.length > 0 ? undecidableBudgets : undefined,
-    fewerServers:
-      todaysOutcome?.isEnough && hasRun(todaysOutcome)
-        ? [...fewestServers(purchases, todaysOutcome)]
-        : undefined,
+    fewerServers: today.isEnough && hasRun(today) ? [...fewestServers(purchases, today)] : undefined,
     runs: 0,
   });
 }
 
-/** "Just enough". Today's system is enough only after a whole check. A purchase gets one only if that is cheap. */
-async function searchMinimum({ purchases, planned, tried }: Recommendation): Promise<Purchase> {
-  const { simulator, layouts } = purchases;
-  const [first] = tried.filter(isFound);
-  if (first === undefined) return tried[0] as Purchase;
-  const found =
-    first.purpose === "minimum" ? first : await purchases.find("minimum", planned, { cap: first.layout });
-  const isCheap = purchases.isCheap && !simulator.isCoarserThanCheck(layouts.overridesOf(found.layout));
-  if (!isCheap && !areEqual(found.layout, TODAY)) return found;
-  const larger = [...found.larger.slice(0, isCheap ? CHECKS_MAX - 2 : 0), first.layout];
-  return purchases.checked({ ...found, larger }, PLANNED);
-}
-
-/** The purchase that survives a failure which the file does not require; if no purchase survives a failure, a change of design. */
-async function searchSurvivingOption(
-  recommendation: Recommendation,
-  progress: PlanProgress,
-): Promise<{ surviving: Purchase[]; redesign?: Redesign | undefined }> {
-  const { purchases, required, chosen, tried } = recommendation;
-  const surviving = await progress.stage("survives", async () => {
-    const hasOptionalFailures =
-      purchases.simulator.failuresWith([]).length > 0 && !required.includes(FAILURE);
-    if (!chosen || !hasOptionalFailures) return [];
-    const purchase = await purchases.findSurviving("survives", chosen.layout);
-    tellOption(progress, purchases, purchase);
-    return [purchase];
-  });
-  if (!needsRedesign(recommendation, [...tried, ...surviving])) return { surviving };
-  return { surviving, redesign: await progress.stage("redesign", () => redesignOf(recommendation)) };
-}
-
-/** The purchase that ends degradation, and still meets the required cases that the recommended option meets. */
-async function searchUndegradedOption(
-  { purchases, chosen, tried }: Recommendation,
-  progress: PlanProgress,
-): Promise<Purchase[]> {
-  if (!chosen || !isDegraded(chosen.outcome.caseResult)) return [];
-  const metCases = tried.filter(isFound).flatMap(({ column }) => (column === PLANNED ? [] : column));
-  const purchase = await purchases.findFullAnswers(chosen, metCases);
-  tellOption(progress, purchases, purchase);
-  return [purchase];
-}
-
-/** Adds an option to the page that is shown while the search goes on. */
-function tellOption(
-  progress: PlanProgress,
-  { layouts }: Purchases,
-  { purpose, layout, outcome }: Purchase,
-): void {
-  if (outcome.caseResult.verdict !== "met" || !outcome.isEnough) return;
-  progress.tell(({ others = [] }) => ({ others: [...others, { purpose, items: layouts.itemsOf(layout) }] }));
-}
-
-async function compareOptions(
-  { purchases, chosen, more: moreWork, less: lessWork }: Recommendation,
+/** The rows of the table of options: one for today's system, and one for each different purchase. */
+function compareOptions(
+  { purchases, chosen, closest, today, mustSurvive, more, less }: Recommendation,
   tried: readonly Purchase[],
-): Promise<Comparison> {
-  const hasFailures = purchases.simulator.failuresWith([]).length > 0;
-  const cases = hasFailures ? [PLANNED, moreWork, FAILURE] : [PLANNED, moreWork];
+  { hasAllOptions }: Extent,
+): Promise<Row[]> {
+  const hasFailures = hasAllOptions ? purchases.simulator.failuresWith([]).length > 0 : mustSurvive;
+  const cases = hasFailures ? [PLANNED, more, FAILURE] : [PLANNED, more];
+  const isTodayMinimum = today.isEnough && tried.every(({ purpose }) => purpose !== "minimum");
+  const options = [
+    ...(isTodayMinimum ? [{ purpose: "minimum", layout: TODAY } as const] : []),
+    ...tried.filter(isFound),
+    ...(closest ? [{ purpose: "closest", layout: closest.layout } as const] : []),
+  ];
   // The case with less work asks whether a smaller purchase would do. That is pointless if nothing has to be bought.
-  const [minimum] = tried as [Purchase];
-  const needsPurchase = isFound(minimum) && !areEqual(minimum.layout, TODAY);
-  const options = tried.filter(isFound);
-  const rows = await rowsOf(purchases, options, cases, needsPurchase ? lessWork : undefined);
-  if (chosen === undefined) return { rows, reasons: undefined };
-  const optionsUpToChosen = options.slice(
-    0,
-    1 + options.findIndex(({ purpose }) => purpose === chosen.purpose),
+  const asksForLess = hasAllOptions && chosen !== undefined && !today.isEnough;
+  // A system that is not enough as planned would only repeat that in the other cases.
+  const isTested = ({ layout }: Row, column: Case) =>
+    hasAllOptions || column === PLANNED || (areEqual(layout, TODAY) ? today.isEnough : chosen !== undefined);
+  return rowsOf(purchases, options, cases, asksForLess ? less : undefined, isTested);
+}
+
+/** The busiest resource without a data centre, on the sheet of a purchase. */
+function afterLossOf({ scenario, result }: Outcome, growth: number): Order["afterLoss"] {
+  const { rows, losesSets } = sheetOf(scenario, result.clock, growth);
+  const worst = greatest(
+    rows.filter(({ afterLoss }) => afterLoss !== undefined),
+    ({ afterLoss }) => afterLoss ?? Number.POSITIVE_INFINITY,
   );
-  return { rows, reasons: await purchasesIn(purchases, chosen.layout, optionsUpToChosen) };
+  return (
+    worst && withoutUndefined({ component: worst.component, utilisation: worst.afterLoss ?? null, losesSets })
+  );
 }
 
 function requiredBudgets({ result }: Outcome): Order["goals"] {
@@ -183,19 +142,22 @@ function requiredBudgets({ result }: Outcome): Order["goals"] {
 
 /** Which failures the options were tested with, and which could not be simulated. */
 function failuresRecord(
-  simulator: CaseSimulator,
-  isRequired: boolean,
+  { purchases: { simulator }, mustSurvive: isRequired }: Recommendation,
+  { hasAllOptions }: Extent,
   rows: readonly Row[],
 ): Order["failures"] {
-  const { untested } = simulator;
-  const tested = simulator.failuresWith([]);
+  const tested = hasAllOptions || isRequired ? simulator.failuresWith([]) : [];
+  const untested = hasAllOptions || requiredCases(simulator.read([])).length > 0 ? simulator.untested : [];
   const isEachDataCentre = !isRequired && tested[0]?.campus !== undefined && untested.length === 0;
+  const campuses = simulator.read([]).regions.flatMap((region) => region.campuses);
+  const testedIds = tested.flatMap(({ rows }) => rows.map(({ failure }) => failure.id));
   const largestOutcomes = rows.at(-1)?.outcomes ?? [];
   return withoutUndefined<Order["failures"]>({
     count: tested.length,
     isRequired,
     tested: tested.map(labelOf),
     isEachCampus: isEachDataCentre ? true : undefined,
+    hasEachCampus: campuses.every((campus) => testedIds.includes(`campus/${campus}/down`)) || undefined,
     untested: untested.map(({ label }) => label),
     whyUntested: [...new Set(untested.map(({ why }) => why))],
     unjudged: [...new Set(largestOutcomes.flatMap(({ unjudged }) => unjudged))],
@@ -213,11 +175,12 @@ function unmetRecord(
 ): Order["unmet"][number] {
   const saturatedComponents = partsBehind(outcome).filter(hasNoHeadroom);
   // A component that cannot be bought, such as an external service, best explains why no purchase helps.
-  const canBeBought = ({ load }: Headroom) => layouts.sizes.some((size) => size.relieves(load));
+  const canBeBought = ({ load }: Headroom) =>
+    layouts.sizes.some((size) => !size.isLimit && size.relieves(load));
   const obstacle = saturatedComponents.find((component) => !canBeBought(component)) ?? saturatedComponents[0];
   // A size that the file may not have is no missed budget.
   const [refused] = layouts.sizes
-    .filter((size) => obstacle && size.relieves(obstacle.load))
+    .filter((size) => obstacle && !size.isLimit && size.relieves(obstacle.load))
     .flatMap(
       (size) =>
         layouts.problemOf(

@@ -4,7 +4,7 @@ import { busyOf } from "../../changes/demand.ts";
 import { type PlacedServers, serversOverride } from "./layout.ts";
 import type { Outcome } from "./outcome.ts";
 import type { Purchases } from "./purchases.ts";
-import type { Size } from "./sizes.ts";
+import type { Size } from "./size.ts";
 
 /**
  * So few servers that the planned traffic would saturate them. A plan only adds capacity, so from there it finds the servers that are needed.

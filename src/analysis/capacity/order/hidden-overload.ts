@@ -3,10 +3,9 @@ import { hasClosedClients } from "../../../findings/run/closed-clients.ts";
 import { lastPartWindow } from "../../../result/derived/last-window.ts";
 import { isOnlyCatchingUp } from "../../../result/parts/draining.ts";
 import { FULL, partLoads } from "../../../result/parts/part-loads.ts";
-import { stuckQueues } from "../../../result/parts/stuck-queues.ts";
 import type { Result } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
-import { queueOverload } from "../../../run/settling/overload.ts";
+import { growingQueues } from "../../../run/settling/growing-queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 
 /** A part that is saturated in this many last windows is not so by chance. */
@@ -24,8 +23,7 @@ const CHANCE_MAX = 1 / 3;
  * @param sinceMs the time from which goals count
  */
 export function hasHiddenOverload(scenario: Scenario, result: Result, sinceMs = 0): boolean {
-  if (stuckQueues(result).length > 0) return true;
-  if (Object.keys(scenario.queues).some((queue) => queueOverload(queue, scenario, result.clock))) return true;
+  if (growingQueues(scenario, result).length > 0) return true;
   // Clients that wait for their answers keep a part busy, but cannot overload it.
   if (stepsOf(result).some((step) => hasClosedClients(result, step))) return false;
   const { fromMs, partWindowMs } = result.series;

@@ -10,7 +10,7 @@ import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { mostServers } from "../../../scenario/services/work.ts";
 import { unitNamed } from "../../../scenario/units/unit.ts";
-import type { Size } from "./sizes.ts";
+import type { Size } from "./size.ts";
 
 /** A changed value of a scenario, without its price. */
 export type ItemRow = Omit<OrderItem, "total" | "cost">;

@@ -1,16 +1,17 @@
 import { greatest, sum } from "d3-array";
 import type { CaseResult, Order } from "../../../result/capacity/order.ts";
 import type { TooCoarse } from "../../../result/capacity/too-coarse.ts";
+import { oncePer } from "../../../result/once-per.ts";
 import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
+import { faultFreeWindowFilter } from "../../../result/parts/whole.ts";
 import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { answeredIn } from "../../check/figures-of-runs.ts";
 import type { Judgement } from "../../experiment/judge.ts";
-import { bottlenecksOfMiss } from "../bottleneck.ts";
 import type { FailureCase } from "../failure-cases.ts";
-import { NEARLY, partName, resourceId } from "../parts-full.ts";
+import { resourceId } from "../parts-full.ts";
 
 /** The result of a case, from runs or by arithmetic. */
 export interface Finding {
@@ -30,6 +31,7 @@ interface Parts {
 
 /** The result of a case, with the runs behind it. */
 export interface Outcome extends Finding, Parts, Pick<Judgement, "runs"> {
+  readonly scenario: Scenario;
   /** That of the first seed. */
   readonly result: Result;
   /** Set if a verdict needs a scale that the search cannot afford. */
@@ -78,12 +80,10 @@ export function sharesOf(
   };
 }
 
-/** The parts behind the budgets that an outcome does not meet, or else its busy parts. A fault may saturate others, which no budget needs. */
-export function partsBehind({ caseResult, result, rooms, bottlenecks }: Outcome): readonly Headroom[] {
-  const names = caseResult.goals.flatMap((goal) => bottlenecksOfMiss(result, goal)).map(({ part }) => part);
-  const named = rooms.filter((room) => names.includes(partName(result, room)));
-  return named.length > 0 ? named : bottlenecks(NEARLY);
-}
+/** The parts of a run apart from its faults, the busiest first. */
+export const calmParts = ({ result }: Outcome): Headroom[] => calmPartsOf(result);
+
+const calmPartsOf = oncePer((result: Result) => headroomByPart(result, faultFreeWindowFilter(result)));
 
 /** The parts of a run, from a time on. */
 export function partsIn(result: Result, sinceMs: number): Parts {

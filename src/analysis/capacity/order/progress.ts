@@ -1,5 +1,6 @@
+import type { Sheet } from "../../../result/capacity/sheet.ts";
 import type { PlanSoFar, Stage } from "../../../result/capacity/so-far.ts";
-import { Stopped, type Store, type Trials } from "../../search/trials.ts";
+import { Stopped, type Trials } from "../../search/trials.ts";
 
 type RunOptions = Trials["options"];
 
@@ -22,23 +23,19 @@ export class PlanProgress {
   readonly options: RunOptions;
   /** Aborted when a stage fails, so that the others do not go on. */
   private readonly failed = new AbortController();
-  /** The stages that have not ended. Most plans need no change of design. */
-  private readonly open = new Set<Stage>(STAGES.filter((stage) => stage !== "redesign"));
-  private known: Partial<PlanSoFar> = {};
+  /** The stages that have not ended. */
+  private readonly open = new Set<Stage>();
+  private known: Partial<PlanSoFar>;
 
-  constructor(options: RunOptions) {
-    const { store, signal, onRun } = options;
-    const telling: Store = {
-      has: (job) => store.has(job),
-      read: (key) => store.read(key),
-      result: (key) => store.result(key),
-      keep: (key, outcome) => {
-        onRun?.();
-        return store.keep(key, outcome);
-      },
-    };
-    const signals = [this.failed.signal, ...(signal ? [signal] : [])];
-    this.options = { ...options, store: telling, signal: AbortSignal.any(signals) };
+  constructor(options: RunOptions, sheet?: Sheet) {
+    this.known = { sheet };
+    const signals = [this.failed.signal, ...(options.signal ? [options.signal] : [])];
+    this.options = { ...options, signal: AbortSignal.any(signals) };
+  }
+
+  /** Records that stages will follow. */
+  expect(...stages: readonly Stage[]): void {
+    for (const stage of stages) this.open.add(stage);
   }
 
   async stage<Found>(stage: Stage, work: () => Promise<Found>): Promise<Found> {
@@ -54,19 +51,20 @@ export class PlanProgress {
     }
   }
 
-  /** Records that stages are done, or are not needed. */
-  end(...stages: readonly Stage[]): void {
-    for (const stage of stages) this.open.delete(stage);
+  private end(stage: Stage): void {
+    this.open.delete(stage);
     this.tellStages();
     this.tell(() => ({}));
   }
 
-  /** Adds to what is known. Nothing is told before the first run at the planned traffic, or after the last stage. */
-  tell(more: (known: Partial<PlanSoFar>) => Partial<PlanSoFar>): void {
+  /** Adds to what is known, and returns that. Nothing is told before the estimate, or after the last stage. */
+  tell(more: (known: Partial<PlanSoFar>) => Partial<PlanSoFar>): PlanSoFar {
     const { onSoFar } = this.options;
-    if (onSoFar === undefined) return;
-    this.known = { ...this.known, ...more(this.known), stagesLeft: this.stagesLeft };
-    if (this.known.today !== undefined && this.open.size > 0) onSoFar(this.known as PlanSoFar);
+    if (onSoFar !== undefined)
+      this.known = { ...this.known, ...more(this.known), stagesLeft: this.stagesLeft };
+    const plan = this.known as PlanSoFar;
+    if (this.known.estimate !== undefined && this.open.size > 0) onSoFar?.(plan);
+    return plan;
   }
 
   private get stagesLeft(): Stage[] {

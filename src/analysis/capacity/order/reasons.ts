@@ -1,103 +1,146 @@
-/** Why each purchase of the recommended option is needed. */
-import { groups, least, sort, sum } from "d3-array";
-import type { CaseResult, Choice, OrderItem, Shortfall } from "../../../result/capacity/order.ts";
-import { awaitAll } from "../../../run/await-all.ts";
-import type { Case } from "./cases.ts";
-import { countIn, covers, type Layout, withCounts } from "./layout.ts";
-import type { Purchase, Purchases } from "./purchases.ts";
-import type { Size } from "./sizes.ts";
+/** Why each part of a purchase is needed. That takes no run: the search has its misses, and the estimate its arithmetic. */
+import { groups, least, min } from "d3-array";
+import {
+  type CaseResult,
+  type Choice,
+  isScalingMinimum,
+  type Order,
+  type OrderItem,
+  type RaisedLimit,
+  type Shortfall,
+} from "../../../result/capacity/order.ts";
+import { timeOfDay } from "../../../result/text/clock-text.ts";
+import { roundFigure } from "../../../result/text/round-figure.ts";
+import { withoutUndefined } from "../../../result/without-undefined.ts";
+import { PLANNED } from "./cases.ts";
+import type { Arithmetic, Estimate, Need } from "./estimate/arithmetic.ts";
+import type { Situation } from "./estimate/situations.ts";
+import { rowsAt } from "./item-rows.ts";
+import { countIn, type Layout, type Layouts, TODAY, withCounts } from "./layout.ts";
+import type { Purchase } from "./purchases.ts";
+import { shortageOf } from "./shortage.ts";
+import type { Size } from "./size.ts";
 
-/**
- * The purchases of a layout, each with its items and with the result of a system that lacks it. It takes at most one run for each purchase.
- *
- * @param steps the options that the search has found on its way to the layout, the smallest first
- */
-export async function purchasesIn(
-  purchases: Purchases,
-  layout: Layout,
-  steps: readonly Purchase[],
-): Promise<NonNullable<Choice["purchases"]>> {
-  const { layouts } = purchases;
-  const items = layouts.itemsOf(layout);
-  // Stages have added these side by side, so their order is chance.
-  const refuted = sort(purchases.refuted, (one) =>
-    JSON.stringify([layouts.overridesOf(one.layout), one.caseResult]),
+type Explained = Pick<Purchase, "layout" | "estimate" | "misses">;
+
+/** The items of a layout, and the purchases that they form, each with its reasons. */
+export function explainedItems(
+  arithmetic: Arithmetic,
+  purchase: Explained,
+): Pick<Choice, "items" | "purchases"> {
+  const { layouts } = arithmetic;
+  const owned = layouts.itemsBySize(purchase.layout);
+  // The maximum of a scaling rule rises with its minimum, and partitions with their consumers, so both are one purchase.
+  const leaderOf = (size: Size) =>
+    size.scales ??
+    size.follows ??
+    size.growsWith ??
+    (size.places && !layouts.isFollowed(size) ? size : size.key);
+  const purchases = groups(owned, ([size]) => leaderOf(size)).map(([, together]) => ({
+    items: together.map((entry) => owned.indexOf(entry)),
+    ...reasonsOf([...new Set(together.map(([size]) => size))], purchase),
+  }));
+  const items = owned.map(([size, item]): OrderItem => {
+    if (!isScalingMinimum(item)) return item;
+    return { ...item, neededBy: timeOfDay(layouts.today.run.from, firstStrainMs(arithmetic, size)) };
+  });
+  return { items, purchases };
+}
+
+function reasonsOf(sizes: readonly Size[], { layout, estimate, misses }: Explained) {
+  // The maximum of a scaling rule explains more than its minimum.
+  const need = sizes.flatMap((size) => needOf(size, layout, estimate) ?? []).at(-1);
+  const smaller = misses.filter((miss) =>
+    sizes.some((size) => miss.behind.has(size) && countIn(miss.layout, size) < countIn(layout, size)),
   );
-  // The maximum of a scaling rule rises with its minimum, so both are one purchase.
-  const separable = groups(
-    layouts.grownIn(layout),
-    (size) => size.scales ?? size.follows ?? (layouts.isFollowed(size) ? size.key : size),
-  )
-    .map(([, sizes]) => ({ sizes, rest: withCounts(layout, sizes, ({ today }) => today) }))
-    .filter(({ rest }) => layouts.isValid(rest));
-  const remaining = separable.map(({ rest }) => layouts.itemsOf(rest));
-  const owners = items.map((item) => remaining.findIndex((some) => !hasItem(some, item)));
-  return awaitAll(
-    separable.flatMap(({ sizes, rest }, index) => {
-      const owned = owners.flatMap((owner, item) => (owner === index ? item : []));
-      if (owned.length === 0) return [];
-      return shortfallOf(purchases, { layout, sizes, rest }, steps, refuted).then((without) => ({
-        items: owned,
-        without,
-      }));
-    }),
-  );
+  const clearest = least(smaller, ({ outcome }) => CLEAREST_FIRST.indexOf(outcome.caseResult.verdict));
+  const missed = clearest?.outcome.caseResult;
+  const without = missed && missed.verdict !== "met" ? shortfallIn(missed) : undefined;
+  const isUnexplained = need === undefined && without === undefined;
+  return withoutUndefined({
+    shortage: need && shortageOf(need),
+    without,
+    follows: isUnexplained ? leaderWithout(sizes) : undefined,
+  });
 }
 
-const hasItem = (items: readonly OrderItem[], { key, region, campus }: OrderItem): boolean =>
-  items.some((item) => item.key === key && item.region === region && item.campus === campus);
-
-/** A layout, one of its purchases, and the layout without that purchase. */
-interface Omission {
-  readonly layout: Layout;
-  readonly sizes: readonly Size[];
-  readonly rest: Layout;
+/** A brief fault is the reason for a size only if the purchase has more of it than the other situations ask for. */
+function needOf(size: Size, layout: Layout, estimate: Estimate | undefined): Need | undefined {
+  if (estimate === undefined || countIn(layout, size) <= size.today) return undefined;
+  const { lasting, needs, lastingNeeds } = estimate;
+  return (countIn(layout, size) > countIn(lasting, size) ? needs : lastingNeeds).get(size);
 }
 
-/** The result without a purchase, preferably in the case for which the search first made it. */
-async function shortfallOf(
-  purchases: Purchases,
-  omission: Omission,
-  steps: readonly Purchase[],
-  refuted: Purchases["refuted"],
-): Promise<Shortfall | undefined> {
-  const cases = steps
-    .filter((step) => omission.sizes.some((size) => countIn(step.layout, size) > size.today))
-    .map(({ column }) => column);
-  const [first] = cases;
-  if (first === undefined) return undefined;
-  const known = refutationsIn(refuted, first, omission);
-  const knownMiss = known.find(({ verdict }) => verdict === "missed");
-  if (knownMiss) return knownMiss;
-  // The verdict after a failure may take several runs, and the search has tried to leave out each purchase that it made for a failure.
-  const run = first.kind === "failure" ? undefined : await purchases.finding(omission.rest, first, "run");
-  const all = [
-    ...(run ? [shortfallIn(run.caseResult)] : []),
-    ...cases.flatMap((column) => refutationsIn(refuted, column, omission)),
-  ];
-  return least(all, ({ verdict }) => CLEAREST_FIRST.indexOf(verdict));
-}
+export const shortfallIn = ({ case: kind, verdict, goals, failure }: CaseResult): Shortfall =>
+  withoutUndefined<Shortfall>({ case: kind, verdict, goals, failure });
 
 const CLEAREST_FIRST: readonly Shortfall["verdict"][] = ["missed", "overloaded", "undecided", "met"];
 
-/** The search's results for systems that were not enough, although they had all the other purchases. The smallest system comes first. */
-function refutationsIn(
-  refuted: Purchases["refuted"],
-  column: Case,
-  { layout, sizes, rest }: Omission,
-): Shortfall[] {
-  const amountIn = (some: Layout) => sum(sizes, (size) => countIn(some, size));
-  return refuted
-    .filter(
-      (one) => one.caseResult.case === column.kind && covers(one.layout, rest) && !covers(one.layout, layout),
-    )
-    .sort((a, b) => amountIn(a.layout) - amountIn(b.layout))
-    .map(({ caseResult }) => shortfallIn(caseResult));
+/** New sets bring their servers along, and more servers need smaller pools. */
+function leaderWithout([size]: readonly Size[]): "sets" | "connections" | undefined {
+  if (size?.inSets) return "sets";
+  return size?.key.endsWith(".pool") ? "connections" : undefined;
 }
 
-const shortfallIn = ({ case: kind, verdict, goals, failure }: CaseResult): Shortfall => ({
-  case: kind,
-  verdict,
-  goals,
-  failure,
-});
+/** The demand on a service counts as steady until it has grown by this factor. */
+const STEADY_MAX = 1.02;
+
+/** The time until which today's minimum of a scaling rule is enough: its demand begins to rise then, or a fault strikes. */
+function firstStrainMs(arithmetic: Arithmetic, minimum: Size): number {
+  const [usual, ...ofFaults] = arithmetic.situationsOf(TODAY, PLANNED) as [Situation, ...Situation[]];
+  const { startsMs } = usual.traffic;
+  const steps = usual.demands
+    .filter(minimum.relieves)
+    .map(({ series, series: [first = 0], servers, each }) => {
+      const isShortAtStart =
+        first > (usual.scenario.services?.[minimum.scales ?? ""]?.scaling?.target ?? 1) * servers * each;
+      return isShortAtStart ? 0 : series.findIndex((amount) => amount > STEADY_MAX * first);
+    });
+  // Without any rise, the minimum is for a failure, which may come at any time.
+  const rise = Math.max(0, (min(steps.filter((step) => step >= 0)) ?? 0) - 1);
+  return Math.min(
+    startsMs[rise] ?? 0,
+    ...ofFaults.map(({ fault }) => Math.max(startsMs[0] ?? 0, fault?.atMs ?? 0)),
+  );
+}
+
+/** The limits that a layout raises; undefined if there are none. */
+export function raisedLimits(layouts: Layouts, { layout, estimate }: Explained): RaisedLimit[] | undefined {
+  const raised = layouts.grownIn(layout).filter(({ isLimit }) => isLimit);
+  if (raised.length === 0) return undefined;
+  const changed = layouts.scenarioOf(layout);
+  return raised.map((size) => {
+    const [{ texts } = {}] = rowsAt(size.key, size, layouts.today, changed);
+    const need = needOf(size, layout, estimate);
+    const { key, what, today: from } = size;
+    return withoutUndefined<RaisedLimit>({
+      key,
+      what,
+      from,
+      to: countIn(layout, size),
+      texts,
+      shortage: need && shortageOf(need),
+    });
+  });
+}
+
+/** The part of a purchase's price that only brief faults need. */
+export function briefFaultsOf(
+  layouts: Layouts,
+  layout: Layout,
+  estimate: Estimate | undefined,
+): Order["briefFaults"] {
+  if (estimate === undefined) return undefined;
+  const { lasting, needs } = estimate;
+  const forFaults = [...needs.values()].filter(
+    ({ size, situation }) => situation.fault?.isBrief && countIn(layout, size) > countIn(lasting, size),
+  );
+  const sizes = forFaults.flatMap(({ size }) => (size.scales ? layouts.limitsBeside(size) : size));
+  const without = withCounts(layout, sizes, (size) =>
+    Math.min(countIn(layout, size), countIn(lasting, size)),
+  );
+  if (sizes.length === 0 || !layouts.isValid(without)) return undefined;
+  const cost = (layouts.priceOf(layout) ?? 0) - (layouts.priceOf(without) ?? 0);
+  const faults = [...new Set(forFaults.map(({ situation }) => situation.fault?.words ?? ""))];
+  return cost > 0 ? { cost: roundFigure(cost, "cost"), faults } : undefined;
+}

@@ -1,127 +1,110 @@
-/** The search for a purchase has one variable: the utilisation for which all sizes are bought. Then it gives back what is not needed. */
-import { greatest, least, sum } from "d3-array";
-import { halfway, roundedUp } from "./enlarged.ts";
+/** The search for a purchase: it tries the estimate, enlarges what a missed budget waits for, and trims the first purchase that is enough. */
+import { least } from "d3-array";
+import { enlargedAll } from "./enlarged.ts";
+import type { Estimate } from "./estimate/arithmetic.ts";
 import { areEqual, countIn, type Layout, type Layouts, withCounts } from "./layout.ts";
-import type { Size } from "./sizes.ts";
+import { isPool, type Size } from "./size.ts";
+import { trimmed } from "./trim.ts";
 
-export interface PurchaseSearch {
+/** A layout, and how it fared. */
+export interface Trial {
+  readonly layout: Layout;
+  readonly isEnough: boolean;
+  /** If it is not: the sizes behind that, each with the factor by which its load asks it to grow. */
+  readonly behind: ReadonlyMap<Size, number>;
+}
+
+export interface PurchaseSearch<Tried extends Trial = Trial> {
   readonly layouts: Layouts;
-  /** The purchase includes `floor`. `top` is known to be enough; undefined if no purchase is. */
+  /** The purchase includes this one. */
   readonly floor: Layout;
-  readonly top: Layout | undefined;
   readonly isCheap: boolean;
-  layoutAt(utilisation: number): Layout;
-  /** Whether a trial of a layout is needless, because the demand shows that it is too small. */
-  isTooSmall(layout: Layout): boolean;
-  passes(layout: Layout): Promise<boolean>;
+  /** @param lowered the sizes in which it differs from a layout that is enough, if there is one */
+  tryOut(layout: Layout, lowered?: readonly Size[]): Promise<Tried>;
+  /** The count at which a size would be just saturated, beside the other sizes of a layout that is enough. */
+  saturatingCount(size: Size, enough: Tried): number;
+  /** Whether a run of a smaller layout would take far longer than that of a layout which is enough. */
+  isTooSlow(smaller: Layout, enough: Tried): boolean;
 }
 
-/** The first is tried first. Bisection of the others takes at most four trials. */
-const UTILISATIONS = [1, 0.95, 0.9, 0.85, 0.8, 0.75, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2];
-/** An ample system may fail because it is too large, as with too many connections. So this utilisation gets a trial even then. */
-const USUAL_UTILISATION = 0.8;
-/** The trials that give something back, if runs are long and if they are cheap. */
-export const GIVE_BACK_TRIALS = { long: 6, cheap: 40 };
-/** A smaller count is worth a long trial if it saves this share of the price, and a cheap one if it is this much smaller. */
-const SAVING_MIN = 0.05;
-const STEP_MIN = 0.02;
+/** After each miss, the sizes behind it grow by at least the next of these factors, and at most by the last. */
+const GROWTH = { long: [1.15, 1.3, 1.6, 2], cheap: [1.15, 1.3, 1.6, 2, 2, 2, 2] };
+const GROWTH_MAX = 2;
 
-/** The purchases that are enough, the cheapest first; none if no trial has passed. The later ones are for a check that refutes the first. */
-export async function searchPurchase(search: PurchaseSearch): Promise<Layout[]> {
-  const { floor, top, layoutAt, isTooSmall, passes } = search;
-  const steps = distinct(top ? [...UTILISATIONS.map(layoutAt), top] : [layoutAt(USUAL_UTILISATION)]);
-  if (!isTooSmall(floor) && (await passes(floor))) return distinct([floor, ...steps]);
-  let missed = -1;
-  let passed = top ? steps.length - 1 : steps.length;
-  while (passed - missed > 1) {
-    const middle = missed < 0 ? 0 : Math.floor((missed + passed) / 2);
-    if (await passes(steps[middle] as Layout)) passed = middle;
-    else missed = middle;
-  }
-  const [found, ...larger] = steps.slice(passed).map((step) => search.layouts.withRoom(step));
-  if (found === undefined) return [];
-  const smallest = await givenBack(search, found);
-  return distinct([...(await withoutDearest(search, smallest)), smallest, found, ...larger]);
+/** The smallest purchase that was found to be enough. If none is, all trials, the largest last. */
+export async function searchPurchase<Tried extends Trial>(
+  search: PurchaseSearch<Tried>,
+  { layout, lasting }: Pick<Estimate, "layout" | "lasting">,
+): Promise<Tried[]> {
+  // The first trim removes what only brief faults need. If that is enough, the larger purchase needs no trial.
+  const first = await search.tryOut(lasting);
+  const start = first.isEnough || areEqual(lasting, layout) ? first : await search.tryOut(layout);
+  const trials = await enlargedUntilEnough(search, start);
+  const last = trials.at(-1) as Tried;
+  if (!last.isEnough) return trials;
+  const missed = start === first || !start.isEnough ? trials.slice(0, -1) : [first];
+  const smallest = await trimmed(search, last, missed);
+  return [search.isCheap ? await withoutDearest(search, smallest) : smallest];
 }
 
-/**
- * A cheaper purchase that does without the dearest size, and has more of the others; none if there is none, or runs are long. One utilisation for
- * all sizes cannot find that: against a congestion, it buys both bandwidth and servers for the retries, where either would do.
- */
-async function withoutDearest(search: PurchaseSearch, layout: Layout): Promise<Layout[]> {
-  const { layouts, floor, top, isCheap, passes } = search;
-  const priceOf = (some: Layout) => layouts.priceOf(some) ?? 0;
-  const without = (size: Size) => withCounts(layout, [size], () => countIn(floor, size));
-  const priced = layouts.sizes.filter(
-    (size) => layouts.isValid(without(size)) && priceOf(without(size)) < priceOf(layout),
-  );
-  const dearest = least(priced, (size) => priceOf(without(size)));
-  const others = priced.filter((size) => size !== dearest);
-  if (!isCheap || !top || !dearest || others.length === 0) return [];
-  const start = withCounts(without(dearest), others, (size) => countIn(top, size));
-  if (!layouts.isValid(start) || !(await passes(start))) return [];
-  const other = await givenBack(search, start);
-  return priceOf(other) < priceOf(layout) ? [other] : [];
+async function enlargedUntilEnough<Tried extends Trial>(
+  search: PurchaseSearch<Tried>,
+  start: Tried,
+  kept?: Size,
+): Promise<Tried[]> {
+  const trials = [start];
+  let last = start;
+  for (const growth of search.isCheap ? GROWTH.cheap : GROWTH.long) {
+    if (last.isEnough) break;
+    const behind = new Map([...last.behind].filter(([size]) => size !== kept));
+    const larger = enlargedBehind(search.layouts, last.layout, behind, growth);
+    if (areEqual(larger, last.layout)) break;
+    last = await search.tryOut(larger);
+    trials.push(last);
+  }
+  return trials;
 }
 
-const distinct = (all: readonly Layout[]): Layout[] =>
-  all.filter((layout, i) => all.findIndex((other) => areEqual(layout, other)) === i);
+/** @param growth the least factor */
+export function enlargedBehind(
+  layouts: Layouts,
+  layout: Layout,
+  behind: ReadonlyMap<Size, number>,
+  growth = GROWTH.long[0] as number,
+): Layout {
+  const complete = layouts.completed(layout);
+  const grown = (sizes: readonly Size[]) => {
+    const factorOf = (size: Size) => Math.min(GROWTH_MAX, Math.max(growth, behind.get(size) ?? 0));
+    const counts = new Map(sizes.map((size) => [size, factorOf(size) * countIn(complete, size)]));
+    return layouts.withRoom(enlargedAll(layouts, layout, counts));
+  };
+  const sizes = [...behind.keys()];
+  const larger = grown(sizes.filter(({ key }) => !key.endsWith(".maxConnections")));
+  // A limit on connections rises only if it keeps a saturated pool from growing.
+  const fitted = layouts.completed(larger);
+  const isCapped = sizes.some((size) => isPool(size) && countIn(fitted, size) <= countIn(complete, size));
+  return isCapped ? grown(sizes) : larger;
+}
 
-/** Shrinks one size in each trial, the largest saving first: to the floor, else to its demand, else by bisection. Those without a turn share a last trial. */
-async function givenBack(search: PurchaseSearch, found: Layout): Promise<Layout> {
-  const { layouts, floor, isCheap, isTooSmall, passes } = search;
-  const saturated = search.layoutAt(1);
-  let layout = layouts.withRoom(found);
-  const withCount = (size: Size, count: number) => layouts.withRoom(withCounts(layout, [size], () => count));
-  const bought = () => layouts.sizes.filter((size) => countIn(layout, size) > countIn(floor, size));
-  // Without any prices, the growth of the sizes stands for them.
-  const priceOf = (some: Layout) =>
-    layouts.priceOf(some) ?? sum(layouts.sizes, (size) => countIn(some, size) / size.today - 1);
-  const savingOf = (smaller: Layout) => (layouts.isValid(smaller) ? priceOf(layout) - priceOf(smaller) : 0);
-  const tooSmall = new Map<Size, number>();
-
-  function nextCount(size: Size): number | undefined {
-    const count = countIn(layout, size);
-    const missed = tooSmall.get(size);
-    if (missed === undefined) return countIn(floor, size);
-    const demand = roundedUp(size, countIn(saturated, size));
-    const isWorthwhile = (next: number) =>
-      isCheap
-        ? count - missed > STEP_MIN * count
-        : savingOf(withCount(size, next)) >= SAVING_MIN * priceOf(layout);
-    // The demand of a brief fault may be far more than the budgets need.
-    return [demand, halfway(size, missed, count)].find(
-      (next) => next > missed && next < count && isWorthwhile(next),
-    );
-  }
-
-  /** Returns several sizes to the floor, in one trial. */
-  async function giveBackAll(isChosen: (size: Size, without: Layout) => boolean): Promise<void> {
-    const sizes = bought().filter((size) => {
-      const without = withCount(size, countIn(floor, size));
-      return isChosen(size, without) && !isTooSmall(without);
-    });
-    const rest = layouts.withRoom(withCounts(layout, sizes, (size) => countIn(floor, size)));
-    if (!areEqual(rest, layout) && layouts.isValid(rest) && (await passes(rest))) layout = rest;
-  }
-
-  let trials = isCheap ? GIVE_BACK_TRIALS.cheap : GIVE_BACK_TRIALS.long;
-  // Sizes without a price would never get their turn.
-  await giveBackAll((size, without) => size.scales === undefined && savingOf(without) === 0);
-  while (trials > 0) {
-    const tries = bought().flatMap((size) => {
-      const count = nextCount(size) ?? countIn(layout, size);
-      const smaller = withCount(size, count);
-      return areEqual(smaller, layout) ? [] : { size, count, smaller };
-    });
-    const best = greatest(tries, ({ smaller }) => savingOf(smaller));
-    if (best === undefined) break;
-    const { size, count, smaller } = best;
-    const needsTrial = layouts.isValid(smaller) && !isTooSmall(smaller);
-    if (needsTrial) trials--;
-    if (needsTrial && (await passes(smaller))) layout = smaller;
-    else tooSmall.set(size, count);
-  }
-  await giveBackAll((size) => !tooSmall.has(size));
-  return layout;
+/** Does without the dearest size, if more of the others is cheaper: against a congestion, either bandwidth or servers for the retries may do. */
+async function withoutDearest<Tried extends Trial>(
+  search: PurchaseSearch<Tried>,
+  found: Tried,
+): Promise<Tried> {
+  const { layouts, floor } = search;
+  const priceOf = (layout: Layout) => layouts.priceOf(layout) ?? 0;
+  const without = (size: Size) =>
+    layouts.withRoom(withCounts(found.layout, [size], () => countIn(floor, size)));
+  // A size that the usual traffic saturates has no substitute.
+  const optional = layouts
+    .grownIn(found.layout)
+    .filter((size) => !size.isLimit && search.saturatingCount(size, found) <= countIn(floor, size))
+    .filter((size) => layouts.isValid(without(size)) && priceOf(without(size)) < priceOf(found.layout));
+  const dearest = least(optional, (size) => priceOf(without(size)));
+  if (dearest === undefined) return found;
+  const trials = await enlargedUntilEnough(search, await search.tryOut(without(dearest)), dearest);
+  const last = trials.at(-1) as Tried;
+  if (!last.isEnough) return found;
+  const other = await trimmed(search, last, trials.slice(0, -1));
+  return priceOf(other.layout) < priceOf(found.layout) ? other : found;
 }

@@ -1,21 +1,18 @@
-import { greatest, groups, least, sum } from "d3-array";
+import { greatest, groups, least, max, sum } from "d3-array";
 import { memberName } from "../../../result/component-id.ts";
-import { areEquallyBusy, type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
+import { areEquallyBusy, headroomByPart, offeredLoad } from "../../../result/parts/headroom.ts";
 import { mapWords, type SizeWords, units } from "../../../result/parts/kinds.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
+import type { ResourceId } from "../../../result/parts/utilisation.ts";
 import type { Result } from "../../../result/result.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
-import { listText } from "../../../result/text/listed.ts";
 import { isDatabase } from "../../../scenario/databases/is-database.ts";
 import { isUndescribed } from "../../../scenario/defaults/undescribed-sizes.ts";
 import { activeActions } from "../../../scenario/names.ts";
-import {
-  enlarges,
-  extraCost,
-  type SizeParameter,
-  sizeParametersOf,
-} from "../../../scenario/parameters/levers.ts";
+import type { ResourceLoad } from "../../../scenario/parameters/carrier-links.ts";
+import { extraCost, type SizeParameter, sizeParametersAt } from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
+import { settingOfQueue } from "../../../scenario/parts/actions.ts";
 import { accessServersByRegion, clustersOfCampus } from "../../../scenario/places/campus-weights.ts";
 import { regionOfServers } from "../../../scenario/places/new-servers.ts";
 import { namedCampuses, serversPerShard } from "../../../scenario/places/service-places.ts";
@@ -23,100 +20,67 @@ import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
-import { busyOf } from "../../changes/demand.ts";
+import { PARTITIONS } from "../../../scenario/sheet/resource.ts";
 import { peakOf } from "../../experiment/peaks.ts";
-import { serverWords } from "../findings.ts";
+import { serversOfLabel } from "../findings.ts";
+import { hasOneThread, limitsOf, shardsOf } from "./limits.ts";
+import { isOfService, type Place, type Size, sizeOfLever } from "./size.ts";
 
-/** Servers in a region, or in a campus that the file names. */
-export interface Place {
-  readonly id: string;
-  readonly region: string;
-  readonly today: number;
-}
-
-/** A number that a purchase can raise. */
-export interface Size extends Required<SizeWords> {
-  readonly key: string;
-  readonly today: number;
-  /** It grows to multiples of this number; 0 for an amount, such as a bandwidth. */
-  readonly unit: number;
-  /** Where its servers stand. Other places have other sizes with the same key. */
-  readonly places?: readonly Place[];
-  /** The service, if each set has its own servers of it. */
-  readonly inSets?: ServiceSpec;
-  /** The service whose scaling rule it limits. */
-  readonly scales?: string;
-  /** For the limit of a scaling rule: words for the servers with which the service starts, which rise with the minimum. */
-  readonly wordsAtStart?: SizeWords;
-  /** For the servers that an action sets: the key of those before it, which they must not be fewer than. */
-  readonly follows?: string;
-  /** For all but servers. */
-  readonly lever?: SizeParameter;
-  relieves(load: PartLoad): boolean;
-}
-
-/** The regions of a size; empty if it is for all of them. */
-export function placeText({ regions }: Scenario, { places = [] }: Size): string {
-  const own = regions.filter(({ id }) => places.some(({ region }) => region === id));
-  return regions.length > 1 ? listText(own.map(({ name }) => name)) : "";
-}
+/** @param result a run of today's system */
+export const sizesOf = (scenario: Scenario, result: Result): Size[] =>
+  sizesAt(
+    scenario,
+    headroomByPart(result).map((room) => ({ resource: room.load, load: offeredLoad(room) })),
+  ).filter(({ isLimit }) => !isLimit);
 
 /**
- * All that can be bought, of the components that the file describes. The limits of partners and banks belong to others, and the rows of items to the design.
+ * All that can be bought of the components that the file describes, and then the limits that cannot.
  *
- * @param result a run of today's system
+ * @param loads tell which regions and carriers are equally busy
  */
-export function sizesOf(scenario: Scenario, result: Result): Size[] {
-  const rooms = headroomByPart(result);
-  const levers = sizeParametersOf(scenario, rooms);
+export function sizesAt(scenario: Scenario, loads: readonly ResourceLoad[]): Size[] {
+  const levers = sizeParametersAt(scenario, loads);
   const of = (family: string) => levers.filter(({ kinds }) => kinds.some((kind) => kind.family === family));
   const services = Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
+    if (hasOneThread(scenario, name)) return shardsOf(scenario, name, service);
     // A second server would not share the writes of a database.
     if (isDatabase(name, scenario) && (service.servers === undefined || serverCount(service, scenario) === 1))
       return of("services")
         .filter((lever) => lever.name === name && !lever.key.endsWith(".servers"))
         .map(sizeOfLever);
-    const words = serverWords(result, name);
+    const words = serverWordsIn(scenario, name);
     if (service.scaling) return scalingLimits(scenario, name, words, service);
-    const servers = byRegions(scenario, serviceServers(scenario, name, words, service), rooms);
+    const servers = byRegions(scenario, serviceServers(scenario, name, words, service), loads);
+    const relieves = (resource: ResourceId) => isOfService(name, resource);
     return [
       ...servers.flatMap((size) => (service.shards === 1 ? withLostApart(scenario, size) : size)),
-      ...serversByHand(scenario, name, words),
+      ...setByHand(scenario, { key: `services.${name}.servers`, ...words, relieves }),
     ];
   });
-  // More slots in a queue would only fill up later.
-  const consumers = of("queues")
-    .filter(({ kinds }) => kinds.some(({ mayLag }) => mayLag))
-    .map(
-      (lever): Size => ({
-        ...sizeOfLever(lever),
-        relieves: ({ kind, name }) => kind.family === "queues" && memberName(name) === lever.name,
-      }),
-    );
   return [
-    ...(of("clusters").length > 0 ? byRegions(scenario, accessServers(scenario), rooms) : []),
+    ...(of("clusters").length > 0 ? byRegions(scenario, accessServers(scenario), loads) : []),
     ...services,
     ...sizesOfSets(scenario, of("sets")),
-    ...consumers,
+    ...of("queues").flatMap((lever) => sizesOfQueue(scenario, lever)),
     ...of("lines").map(sizeOfLever),
     ...of("carriers").map(sizeOfLever),
     ...of("calls").map(sizeOfLever),
+    ...limitsOf(scenario, levers),
   ].filter(({ key, today }) => today > 0 && !isUndescribed(scenario, key));
 }
 
-export function sizeOfLever(lever: SizeParameter): Size {
-  const { key, what, one = what, count, isCounted } = lever;
-  // A fraction of a core would be a CPU limit, which makes servers stand still.
-  const isWhole = isCounted || (key.endsWith(".cores") && Number.isInteger(count));
-  return {
-    key,
-    what,
-    one,
-    lever,
-    today: count,
-    unit: Number(isWhole),
-    relieves: (load) => enlarges(lever, load),
+/** More slots in a queue would only fill up later. */
+function sizesOfQueue(scenario: Scenario, lever: SizeParameter): Size[] {
+  if (!lever.kinds.some(({ mayLag }) => mayLag)) return [];
+  const consumers = settingOfQueue(lever.name ?? "");
+  if (lever.key !== consumers)
+    return [{ ...sizeOfLever(lever), growsWith: consumers, relieves: () => false }];
+  const size: Size = {
+    ...sizeOfLever(lever),
+    relieves: ({ kind, name }) =>
+      kind.family === "queues" && kind !== PARTITIONS && memberName(name) === lever.name,
   };
+  return [size, ...setByHand(scenario, size)];
 }
 
 /** More sets or larger ones: for each resource the cheaper way, and without prices the larger set. */
@@ -131,14 +95,10 @@ function sizesOfSets(scenario: Scenario, levers: readonly SizeParameter[]): Size
   );
 }
 
-const isOfService = (name: string, load: PartLoad): boolean =>
-  load.kind.family === "services" && load.name === name;
-
-/** The servers that the last action before the end of the peak sets. That action would take away any others that a plan buys. */
-function serversByHand(scenario: Scenario, name: string, words: Required<SizeWords>): Size[] {
+/** What the last action before the end of the peak sets a size to. That action would take away any other servers or consumers that a plan buys. */
+function setByHand(scenario: Scenario, size: Pick<Size, "key" | "what" | "one" | "relieves">): Size[] {
   const { actions, run } = scenario;
-  const follows = `services.${name}.servers`;
-  const setting = activeActions(scenario).filter(({ set }) => set === follows);
+  const setting = activeActions(scenario).filter(({ set }) => set === size.key);
   if (setting.length === 0) return [];
   const { toMs } = peakOf(scenario, { fromMs: run.begin, toMs: run.to });
   const action = greatest(
@@ -146,15 +106,21 @@ function serversByHand(scenario: Scenario, name: string, words: Required<SizeWor
     ({ at }) => at,
   );
   if (action === undefined) return [];
-  const size: Size = {
+  const byHand: Size = {
     key: `actions.${actions.indexOf(action)}.to`,
-    ...mapWords(words, (text) => `${text} (from ${timeOfDay(run.from, action.at)})`),
+    ...mapWords(size, (text) => `${text} (from ${timeOfDay(run.from, action.at)})`),
     today: Number(action.to),
     unit: 1,
-    follows,
-    relieves: (load) => isOfService(name, load),
+    follows: size.key,
+    relieves: size.relieves,
   };
-  return [size];
+  return [byHand];
+}
+
+/** The words of a service's servers. The scenario may have its own, such as "web servers". */
+function serverWordsIn({ words = {} }: Scenario, service: string): Required<SizeWords> {
+  const word = words[service];
+  return serversOfLabel(typeof word === "string" ? word : service);
 }
 
 /** A scaling rule may stop too early, or start from too few servers for a sudden spike. Limits by place have a size for each region. */
@@ -244,15 +210,15 @@ function withLostApart(scenario: Scenario, size: RegionalSize): RegionalSize[] {
 function byRegions(
   { regions }: Scenario,
   sizes: readonly RegionalSize[],
-  rooms: readonly Headroom[],
+  loads: readonly ResourceLoad[],
 ): RegionalSize[] {
+  const loadOf = (size: Size) =>
+    max(loads, ({ resource, load }) => (size.relieves(resource) ? load : 0)) ?? 0;
   const shapes = regions.map(({ users, campuses }, i) =>
     [users, campuses.length, sizes[i]?.today, sizes[i]?.unit].join(),
   );
   const firstTwins = sizes.map((size, i) =>
-    sizes.find(
-      (other, j) => shapes[i] === shapes[j] && areEquallyBusy(busyOf(size, rooms), busyOf(other, rooms)),
-    ),
+    sizes.find((other, j) => shapes[i] === shapes[j] && areEquallyBusy(loadOf(size), loadOf(other))),
   );
   return sizes.map((size) => {
     const twins = sizes.filter((_, i) => firstTwins[i] === size);

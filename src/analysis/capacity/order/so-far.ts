@@ -1,26 +1,29 @@
-/** What the search for a recommendation tells before the rest of the plan, which may take minutes. */
-import { sort } from "d3-array";
+/** What the search for a recommendation tells before the plan ends, which may take minutes. */
 import { priceOf, priceText } from "../../../findings/capacity/order-table.ts";
 import { isConfirmed } from "../../../result/capacity/order.ts";
-import type { OptionSoFar, PlanSoFar } from "../../../result/capacity/so-far.ts";
+import type { OptionSoFar } from "../../../result/capacity/so-far.ts";
+import { mergeOverrides } from "../../../result/override-path.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import { requiredIn } from "../../experiment/judge.ts";
 import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
 import { budgetsIn } from "../../search/limit/tested.ts";
-import { bottlenecksOfMiss } from "../bottleneck.ts";
-import { NEARLY } from "../parts-full.ts";
-import { PLANNED } from "./cases.ts";
+import { withMeasured } from "../measured-sheet.ts";
+import type { CaseSimulator } from "./cases.ts";
 import { componentsOf } from "./choices.ts";
-import { countIn, type Layout, TODAY } from "./layout.ts";
-import { type Finding, hasRun, type Outcome } from "./outcome.ts";
+import type { Arithmetic, Estimate } from "./estimate/arithmetic.ts";
+import { areEqual, type Layout } from "./layout.ts";
+import type { Margins } from "./more-work.ts";
+import type { Outcome } from "./outcome.ts";
 import { plannedDemand } from "./planned-demand.ts";
 import type { PlanProgress } from "./progress.ts";
-import type { Measured, Purchase, Purchases } from "./purchases.ts";
-import { placeText } from "./sizes.ts";
+import type { Purchase } from "./purchases.ts";
+import { briefFaultsOf, explainedItems, raisedLimits } from "./reasons.ts";
 
 interface Known {
-  readonly purchases: Purchases;
-  readonly planned: Measured;
+  readonly simulator: CaseSimulator;
+  readonly arithmetic: Arithmetic;
+  readonly margins: Margins;
+  readonly reserve: number;
   readonly growth: number;
   readonly isWithoutFaults: boolean;
 }
@@ -28,7 +31,6 @@ interface Known {
 export class SoFar {
   private readonly known: Known;
   private readonly progress: PlanProgress;
-  private isTodayEnough = false;
   private bestPrice = Number.POSITIVE_INFINITY;
 
   constructor(known: Known, progress: PlanProgress) {
@@ -36,95 +38,98 @@ export class SoFar {
     this.progress = progress;
   }
 
-  /** The first page: the demand, and how today's system fares at the planned traffic. */
-  async tellDemand(): Promise<void> {
-    const { purchases, planned, growth, isWithoutFaults } = this.known;
-    const { simulator, layouts } = purchases;
+  /** The first page: the purchase by arithmetic, before any run. */
+  async tellEstimate(estimate: Estimate): Promise<void> {
+    const { simulator, arithmetic, margins, reserve, growth, isWithoutFaults } = this.known;
+    const { layouts } = arithmetic;
+    const { onSoFar, onEstimate } = simulator.trials.options;
+    if (onSoFar === undefined) return;
     const scenario = layouts.today;
-    const { runs } = planned.outcome;
-    const today = await purchases.finding(TODAY, PLANNED, "run");
     const bill = billOf(scenario);
-    const misses = hasRun(today)
-      ? today.caseResult.goals.flatMap((goal) => bottlenecksOfMiss(today.result, goal))
-      : [];
-    this.isTodayEnough = today.isEnough;
-    this.progress.tell(() => ({
+    const estimated = { layout: estimate.layout, estimate, misses: [] };
+    const plan = this.progress.tell(() => ({
       name: scenario.name,
       description: scenario.description,
       command: simulator.search,
       growth,
       isWithoutFaults,
+      headroom: { reserve, isOfWork: margins.isOfWork },
       demand: plannedDemand(simulator, growth),
-      budgets: budgetsIn(requiredIn(searchLimitsOf(scenario), runs), runs[0]?.budgets ?? []),
       bill: bill ? { unit: bill.unit, total: bill.total } : null,
-      today: this.optionOf(TODAY, today),
-      bottlenecks: misses.flatMap(({ part, busy }) => (busy >= NEARLY ? part : [])),
-      sizes: this.sizesWith(today.isEnough ? TODAY : planned.demand.layoutAt(1, TODAY)),
+      estimate: {
+        ...explainedItems(arithmetic, estimated),
+        limits: raisedLimits(layouts, estimated),
+        briefFaults: briefFaultsOf(layouts, estimate.layout, estimate),
+      },
       purchase: undefined,
     }));
+    const firstTrial = mergeOverrides(layouts.overridesOf(estimate.lasting), margins.more.overrides);
+    if (!isWithoutFaults)
+      await onEstimate?.(plan, () =>
+        simulator.plannedRuns(firstTrial, layouts.overridesOf(estimate.lasting)),
+      );
   }
 
   /** Takes a purchase that has passed a trial, unless a cheaper one has. */
-  tellBest(layout: Layout, outcome: Outcome): void {
-    const price = this.known.purchases.layouts.priceOf(layout) ?? 0;
+  readonly tellBest = (layout: Layout, outcome: Outcome): void => {
+    const price = this.known.arithmetic.layouts.priceOf(layout) ?? 0;
     if (price > this.bestPrice) return;
     this.bestPrice = price;
-    this.progress.tell(() => ({ purchase: this.optionOf(layout, outcome), sizes: this.sizesWith(layout) }));
+    this.progress.tell(() => ({ purchase: this.optionOf({ layout, outcome, misses: [] }) }));
+  };
+
+  tellProposal(proposal: Purchase): void {
+    this.progress.tell(() => ({ purchase: this.optionOf(proposal) }));
+    this.tellFinding(
+      `the best purchase so far ${this.needsText(proposal.layout)}; it is not checked yet`,
+      false,
+    );
   }
 
-  tellProposal({ layout, outcome }: Purchase): void {
-    this.bestPrice = Number.POSITIVE_INFINITY;
-    this.tellBest(layout, outcome);
-    this.tellFinding(`the best purchase so far ${this.needsText(layout)}; it is not checked yet`, false);
-  }
-
-  tellChecked({ purpose, layout, outcome }: Purchase, isWithoutFaults: boolean): void {
+  /** @param isOptional whether today's system is enough, so that more capacity may turn out to be only an offer */
+  async tellChecked(purchase: Purchase, isOptional: boolean): Promise<void> {
+    const { simulator, arithmetic, isWithoutFaults } = this.known;
+    const { layouts } = arithmetic;
+    const { purpose, layout, outcome } = purchase;
     const { caseResult, gate } = outcome;
-    this.progress.tell(() => ({
-      purchase: { ...this.optionOf(layout, outcome), checked: { purpose, gate } },
-      sizes: this.sizesWith(layout),
+    const isConditional = !areEqual(layout, layouts.withRealLimits(layout));
+    const isRecommended = isConfirmed(caseResult, gate) && !isWithoutFaults && !isConditional;
+    this.progress.tell(({ sheet }) => ({
+      purchase: {
+        ...this.optionOf(purchase),
+        checked: { purpose, gate, isRecommended: isRecommended && !isOptional },
+      },
+      sheet: sheet && withMeasured(sheet, outcome.scenario, outcome.result),
     }));
-    // If today's system is enough, more capacity may turn out to be only an offer.
-    const isAdvised = isConfirmed(caseResult, gate) && !isWithoutFaults && !this.isTodayEnough;
     const clauses = [
-      `the ${isAdvised ? "recommended" : "checked"} option ${this.needsText(layout)}`,
+      `the ${isRecommended && !isOptional ? "recommended" : "checked"} option ${this.needsText(layout)}`,
       `its budgets are ${caseResult.verdict} at the planned traffic${isWithoutFaults ? ", but only without the file's faults" : ""}`,
       ...(gate?.open.length ? ["it does not pass the failure gate"] : []),
     ];
     this.tellFinding(clauses.join("; "), true);
+    if (!isOptional) await simulator.trials.options.onChecked?.(layouts.overridesOf(layout), isRecommended);
   }
 
   private tellFinding(text: string, isFinal: boolean): void {
-    this.known.purchases.simulator.trials.options.onFinding?.(text, isFinal);
+    this.known.simulator.trials.options.onFinding?.(text, isFinal);
   }
 
   private needsText(layout: Layout): string {
-    const { layouts } = this.known.purchases;
+    const { layouts } = this.known.arithmetic;
     const price = priceText(priceOf({ items: layouts.itemsOf(layout) }), billOf(layouts.today)?.unit);
     return `needs ${layouts.overridesOf(layout).join(", ") || "no added capacity"}${price ? `; it adds ${price}` : ""}`;
   }
 
-  private optionOf(layout: Layout, finding: Finding): OptionSoFar {
-    const { purchases } = this.known;
-    const components = componentsOf(purchases, layout, finding);
-    return { items: purchases.layouts.itemsOf(layout), cell: finding.caseResult, components };
-  }
-
-  private sizesWith(wanted: Layout): PlanSoFar["sizes"] {
-    const { purchases, planned } = this.known;
-    const { layouts } = purchases;
-    const layout = layouts.withRoom(wanted);
-    const rows = layouts.sizes.map((size) => ({
-      what: size.what,
-      place: placeText(layouts.today, size),
-      isCounted: size.unit > 0,
-      needed: planned.demand.of(size, layout),
-      today: size.today,
-      bought: countIn(layout, size),
-    }));
-    return sort(
-      rows.filter(({ needed }) => needed > 0),
-      ({ needed, today }) => -needed / today,
-    );
+  private optionOf(purchase: Pick<Purchase, "layout" | "outcome" | "estimate" | "misses">): OptionSoFar {
+    const { arithmetic } = this.known;
+    const { layout, outcome } = purchase;
+    const { runs, caseResult: cell, scenario } = outcome;
+    return {
+      ...explainedItems(arithmetic, purchase),
+      limits: raisedLimits(arithmetic.layouts, purchase),
+      cell,
+      components: componentsOf(arithmetic.layouts, layout, outcome),
+      budgets: budgetsIn(requiredIn(searchLimitsOf(scenario), runs), runs[0]?.budgets ?? []),
+    };
   }
 }

@@ -13,7 +13,7 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { partName, peakOf } from "../parts-full.ts";
 import { appliedDegradationRules } from "./full-answers.ts";
 import type { Outcome } from "./outcome.ts";
-import type { Size } from "./sizes.ts";
+import type { Size } from "./size.ts";
 
 type PlannedRun = Pick<Outcome, "result" | "rooms" | "isEnough">;
 

@@ -28,17 +28,6 @@ function simulatorOf(text: string): CaseSimulator {
   return new CaseSimulator(trials, "hongbao capacity shop.yaml");
 }
 
-test("A trial ends once it has missed a budget for certain, and names only that budget.", async () => {
-  const simulator = simulatorOf(SHOP);
-  const trial = { ...PLANNED, until: [{ goal: "up", steps: ["buy"], unanswered: 135 }] };
-
-  const ended = await simulator.outcome([], trial, "run");
-  const whole = await simulator.outcome([], PLANNED, "run");
-  expect(ended).toMatchObject({ isEnough: false, caseResult: { verdict: "missed", goals: ["up"] } });
-  expect(ended.result.events).toBeLessThan(whole.result.events / 2);
-  expect((await simulator.outcome(["services.shop.servers=2"], trial, "run")).isEnough).toBe(true);
-});
-
 test("No larger purchase is tried for a budget that is undecided only because the file omits a key.", async () => {
   const text = `
 version: 1

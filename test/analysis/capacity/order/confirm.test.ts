@@ -6,7 +6,7 @@ import type { Task } from "../../../../src/analysis/execute/task.ts";
 import { Trials } from "../../../../src/analysis/search/trials.ts";
 import type { PlanSoFar } from "../../../../src/result/capacity/so-far.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
-import { shopTrials } from "./order-of.ts";
+import { FULL, shopTrials } from "./order-of.ts";
 
 const COMMAND = "hongbao capacity shop.yaml";
 
@@ -45,7 +45,7 @@ async function planOf(
   };
   const trials = new Trials({ ...setup, window: { k }, isScaleOpen }, { ...options, executor, onSoFar });
   const recommendation = await recommend(trials, 1, COMMAND);
-  return { recommendation, runs, order: () => findOrder(recommendation, 1) };
+  return { recommendation, runs, order: () => findOrder(recommendation, 1, FULL) };
 }
 
 /** Makes the requests of runs at 1/1 take longer, as if the coarse scale were too optimistic. */
@@ -66,7 +66,7 @@ test("A purchase is shown first, and then checked at the scale of its printed ch
   const planned = recommendation.chosen?.outcome.caseResult;
   expect(planned).toMatchObject({ verdict: "met", k: 1 });
   expect(planned?.command).not.toContain("--scale");
-  const { items, checked } = runs.find(({ k }) => k === 1)?.told?.purchase ?? {};
+  const { items, checked } = runs.findLast(({ k }) => k === 1)?.told?.purchase ?? {};
   expect([items?.length, checked]).toEqual([1, undefined]);
 });
 

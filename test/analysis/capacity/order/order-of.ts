@@ -34,10 +34,15 @@ export const shopTrials = (overrides: readonly string[], flags: readonly string[
     { version: "test", store: memoryStore(), executor: inProcess() },
   );
 
+/** A plan with `--full`. */
+export const FULL = { hasAllOptions: true, hasRedesign: true };
+
 /** The order for three times the traffic of the shop with these overrides. */
 export async function orderOf(...overrides: string[]): Promise<Order> {
   const trials = shopTrials(overrides, ["traffic.load=3"]);
-  return orderSchema.parse(await findOrder(await recommend(trials, 3, "hongbao capacity shop.yaml"), 3));
+  return orderSchema.parse(
+    await findOrder(await recommend(trials, 3, "hongbao capacity shop.yaml"), 3, FULL),
+  );
 }
 
 export const choiceFor = ({ choices }: Order, purpose: Purpose) =>

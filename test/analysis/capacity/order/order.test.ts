@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CaseSimulator, PLANNED, TooCoarse } from "../../../../src/analysis/capacity/order/cases.ts";
+import { CaseSimulator, PLANNED } from "../../../../src/analysis/capacity/order/cases.ts";
 import { withOrder } from "../../../../src/analysis/capacity/order/with-order.ts";
 import { assumesRemoteData } from "../../../../src/analysis/changes/condition.ts";
 import { visibleShareText } from "../../../../src/findings/capacity/order-table.ts";
@@ -274,18 +274,6 @@ test("A size that the file may not have is no missed budget.", async () => {
   ]);
 });
 
-test("Nothing is ordered if a partner is full.", async () => {
-  const order = await orderOf(
-    "services.web.does=[logic: 100ms, call: bank]",
-    "partners={bank: {serviceTime: 10ms, limit: 25/s, whenFull: refuse}}",
-  );
-  expect(order).toMatchObject({
-    recommended: null,
-    choices: [{ items: [] }],
-    unmet: [{ purpose: "minimum", full: "external service bank" }],
-  });
-});
-
 test("If threads wait for a partner, the reserve is for more traffic.", async () => {
   const order = await orderOf(
     "services.web.threads=1",
@@ -343,8 +331,8 @@ test("If the recommended choice degrades answers, that is said once, and the sma
   expect(choiceFor(enough, "fullAnswers")).toBeUndefined();
 });
 
-test("A purchase ends degradation even if the rule still acts in the first ample system.", async () => {
-  // The work keeps 2.7 cores busy, which is 23 % of that system's 12 servers.
+test("A purchase ends degradation even if the rule acts at a low utilisation.", async () => {
+  // The work keeps 2.7 cores busy.
   const full = choiceFor(await orderOf(...LADDER, "ladder.rungs.0.on=20%"), "fullAnswers");
   expect(caseResultOf(full, "planned")).toMatchObject({ verdict: "met", degraded: 0 });
   expect(full?.items[0]?.to).toBeGreaterThan(2.7 / 0.2);
@@ -399,14 +387,14 @@ test("A goal that runs are too short to prove is not green, and buys no servers.
   expect(caseResultOf(choices[0], "planned")).toMatchObject({ verdict: "undecided", goals: ["up"] });
 });
 
-test("A scale that is far too coarse gives no order.", async () => {
-  const order = orderOf(
+test("A scale that is far too coarse still gives a purchase, which is not confirmed.", async () => {
+  const { choices, recommended } = await orderOf(
     "run.scale=1/1000",
     "traffic.page.background.0.rate=100k/s",
     "services.web={servers: 2000, threads: 100, does: [call: db]}",
     "services.db={threads: 100k, maxConnections: 110, does: [wait: 1ms]}",
   );
-  await expect(order).rejects.toThrow(TooCoarse);
+  expect(caseResultOf(choices[recommended ?? choices.length - 1], "planned")?.verdict).not.toBe("met");
 });
 
 test("Sizes whose calls come near a limit on connections name that as the cause of their scale.", async () => {
@@ -422,7 +410,7 @@ test("Sizes whose calls come near a limit on connections name that as the cause 
   });
 });
 
-test("Sizes that need a far finer scale get one run, and do not pass.", async () => {
+test("Sizes that need a far finer scale get one run, and no verdict.", async () => {
   // The load is just below the threshold of the rule, and chance decides how many requests its short window has.
   const trials = shopTrials([
     "run={to: 20s, drain: 5s, scale: 1/2000}",
@@ -433,7 +421,7 @@ test("Sizes that need a far finer scale get one run, and do not pass.", async ()
     'ladder={window: 100ms, every: 100ms, rungs: [{name: extras, gives: web/extras, "on": 80%, "off": 1%}]}',
   ]);
   const outcome = await new CaseSimulator(trials, "hongbao capacity shop.yaml").outcome([], PLANNED, "check");
-  expect(outcome).toMatchObject({ isEnough: false, caseResult: { verdict: "undecided", seeds: 1 } });
+  expect(outcome).toMatchObject({ caseResult: { verdict: "undecided", seeds: 1 } });
 });
 
 test("A limit that needs a finer scale stays unproven, and the plan is kept.", async () => {

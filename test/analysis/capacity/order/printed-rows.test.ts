@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { type Layout, Layouts, TODAY, withCounts } from "../../../../src/analysis/capacity/order/layout.ts";
-import { type Size, sizesOf } from "../../../../src/analysis/capacity/order/sizes.ts";
+import type { Size } from "../../../../src/analysis/capacity/order/size.ts";
+import { sizesOf } from "../../../../src/analysis/capacity/order/sizes.ts";
 import { purchaseLines } from "../../../../src/findings/capacity/purchase-lines.ts";
 import type { PurchaseTable } from "../../../../src/findings/capacity/purchase-table.ts";
 import { type Choice, type Order, orderSchema } from "../../../../src/result/capacity/order.ts";
@@ -175,9 +176,7 @@ test("A plan of an older version, whose rows have no counts, still has its table
   };
   const older = { ...option, items: [{ ...item, texts: ["8Gbps", "9Gbps"], cost: null }] };
   const opened = orderSchema.parse({ ...order, choices: [order.choices[0], older] });
-  expect(tableOf(opened).lines).toMatchObject([
-    { values: [{ change: "8Gbps → 9Gbps" }], without: undefined },
-  ]);
+  expect(tableOf(opened).lines).toMatchObject([{ values: [{ change: "8Gbps → 9Gbps" }] }]);
 });
 
 test("A carrier's own link is bought, too, and a link that no carrier uses has no row.", () => {

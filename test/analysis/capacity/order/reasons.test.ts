@@ -8,41 +8,44 @@ const withApi = (servers: number, logicMs: number) => [
   `services.api={servers: ${servers}, threads: 20, cores: 1, health: {every: 1s}, does: [logic: ${logicMs}ms]}`,
 ];
 
-/** The keys of each recommended purchase, and its result without it. */
+/** The keys of each recommended purchase, and its reasons. */
 function reasonsOf({ choices, recommended }: Order) {
   const { items = [], purchases = [] } = choices[recommended ?? 0] ?? {};
   return purchases.map((purchase) => ({
     keys: purchase.items.map((index) => items[index]?.key),
-    ...purchase.without,
+    ...purchase,
   }));
 }
 
-test("Each purchase has the budget that is missed without it, in the case for which it is made.", async () => {
+test("Each purchase says what its component needs with the headroom, and what it has.", async () => {
   const order = await orderOf(...withApi(1, 25), "reserve=50%");
+  const cores = { resource: "cores", case: "moreWork" };
   expect(reasonsOf(order)).toMatchObject([
-    { keys: ["services.web.servers"], case: "planned", verdict: "missed", goals: ["up"] },
-    { keys: ["services.api.servers"], case: "moreWork", verdict: "missed", goals: ["up"] },
+    { keys: ["services.web.servers"], shortage: { ...cores, needs: 1.5 * 3.6, has: 2 } },
+    { keys: ["services.api.servers"], shortage: { ...cores, needs: 1.5 * 0.9, has: 1 } },
   ]);
 });
 
-test("A purchase does not get the budget that another purchase is made for.", async () => {
+test("A purchase beyond the demand has the budget that is missed without it, and no other.", async () => {
+  const fast = (step: string) => `{id: ${step}, figure: latency, step: ${step}, quantile: 90%, max: 400ms}`;
   const order = await orderOf(
-    "services.api={servers: 2, threads: 20, cores: 1, does: [logic: 100ms]}",
+    "services.web.does=[logic: {exponential: 100ms}]",
+    "services.api={servers: 2, threads: 20, cores: 1, does: [logic: {exponential: 100ms}]}",
     "requests.search={does: [call: api]}",
     "traffic.search={background: [{rate: 12/s}]}",
-    "budgets=[{id: up, figure: availability, step: page, min: 95%}, {id: found, figure: availability, step: search, min: 95%}]",
+    `budgets=[${fast("page")}, ${fast("search")}]`,
   );
   expect(reasonsOf(order)).toMatchObject([
-    { keys: ["services.web.servers"], goals: ["up"] },
-    { keys: ["services.api.servers"], goals: ["found"] },
+    { keys: ["services.web.servers"], without: { goals: ["page"] } },
+    { keys: ["services.api.servers"], without: { goals: ["search"] } },
   ]);
 });
 
 test("A purchase that only a required failure needs names that failure.", async () => {
   const order = await orderOf(...withApi(1, 5), "failures={survive: [server/api/down], within: 10s}");
   expect(reasonsOf(order)).toMatchObject([
-    { keys: ["services.web.servers"], case: "planned" },
-    { keys: ["services.api.servers"], verdict: "missed", failure: { id: "server/api/down" } },
+    { keys: ["services.web.servers"], shortage: { case: "moreWork" } },
+    { keys: ["services.api.servers"], shortage: { case: "failure", has: 0 } },
   ]);
 });
 
@@ -51,7 +54,7 @@ test("The minimum and the maximum of a scaling rule are one purchase.", async ()
   expect(reasonsOf(order)).toMatchObject([
     {
       keys: expect.arrayContaining(["services.web.scaling.min", "services.web.scaling.max"]),
-      verdict: "missed",
+      shortage: { has: 3 },
     },
   ]);
 });

@@ -5,7 +5,7 @@ import type { Executor } from "../../../../src/analysis/execute/executor.ts";
 import type { Task } from "../../../../src/analysis/execute/task.ts";
 import { Trials } from "../../../../src/analysis/search/trials.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
-import { shopTrials } from "./order-of.ts";
+import { FULL, shopTrials } from "./order-of.ts";
 
 const COMMAND = "hongbao capacity shop.yaml";
 const SHORT = ["run.to=20s", "traffic.page.background=[{rate: 12/s}]"];
@@ -36,6 +36,7 @@ test("With cheap runs, each purchase for the planned traffic gets a whole check,
   const { choices, recommended } = await findOrder(
     await recommend(shopTrials(withWrites("220ms")), 1, COMMAND),
     1,
+    FULL,
   );
   const seeds = choices.map(({ cells }) =>
     Object.fromEntries(cells.flatMap((cell) => (cell.verdict === "met" ? [[cell.case, cell.seeds]] : []))),
@@ -50,7 +51,7 @@ test("With cheap runs, each purchase for the planned traffic gets a whole check,
 test("Today's system is called enough only after a whole check, even if more is recommended.", async () => {
   const found = await recommend(shopTrials([...withWrites("100ms"), "reserve=100%"]), 1, COMMAND);
   expect(sizesOf(found)).toEqual(["services.web.servers=3"]);
-  const [today] = (await findOrder(found, 1)).choices;
+  const [today] = (await findOrder(found, 1, FULL)).choices;
   expect(today?.cells[0]).toMatchObject({ verdict: "met", seeds: 20 });
 });
 
@@ -67,7 +68,7 @@ test("If late seeds refute the smallest purchase, a larger purchase is recommend
   expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["services.web.servers=4"]);
 });
 
-test("If only a queue misses its budget, the search starts with more consumers, although a service is busier.", async () => {
+test("If only a queue misses its budget, no trial has more servers, although a service is busier.", async () => {
   const servers = new Set<unknown>();
   const shop = [
     "services.web.does=[logic: 100ms, publish: mails]",
@@ -81,8 +82,7 @@ test("If only a queue misses its budget, the search starts with more consumers, 
     return task;
   });
   expect(sizesOf(await recommend(trials, 1, COMMAND))).toEqual(["queues.mails.consumers=2"]);
-  // Today's system, and the ample system that measures the demand.
-  expect(servers.size).toBe(2);
+  expect([...servers]).toEqual([2]);
 });
 
 test("A plan that buys sets buys no more servers than these sets need.", async () => {
@@ -118,7 +118,7 @@ test.each([
 ])("%s", async (_, min, verdict, undecidable) => {
   const found = await recommend(shopTrials(withProvider(min)), 1, COMMAND);
   expect(sizesOf(found)).toEqual(["services.web.servers=2"]);
-  const order = await findOrder(found, 1);
+  const order = await findOrder(found, 1, FULL);
   expect([order.undecidable, found.chosen?.outcome.caseResult.verdict]).toEqual([undecidable, verdict]);
 });
 

@@ -1,6 +1,5 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
-import { roundedUp } from "../../../../src/analysis/capacity/order/enlarged.ts";
 import {
   countIn,
   type Layout,
@@ -8,20 +7,22 @@ import {
   TODAY,
   withCounts,
 } from "../../../../src/analysis/capacity/order/layout.ts";
-import { GIVE_BACK_TRIALS, searchPurchase } from "../../../../src/analysis/capacity/order/search-purchase.ts";
-import type { Size } from "../../../../src/analysis/capacity/order/sizes.ts";
+import { searchPurchase } from "../../../../src/analysis/capacity/order/search-purchase.ts";
+import type { Size } from "../../../../src/analysis/capacity/order/size.ts";
+import { TRIM_TRIALS } from "../../../../src/analysis/capacity/order/trim.ts";
 
 /** A size of which there are 100 today. */
 interface Part {
   readonly demand: number;
+  readonly estimate: number;
+  /** The estimate with brief faults, if that is larger. */
+  readonly forFault?: number;
   /** The count below which a budget is missed. */
   readonly needed: number;
-  /** Whether only a fault causes the demand, so that arithmetic refutes no count. */
-  readonly isOfFault?: boolean;
-  readonly price: number;
+  readonly price?: number;
 }
 
-async function searched(parts: readonly Part[], isCheap: boolean, isPossible = true) {
+async function searched(parts: readonly Part[], isCheap: boolean) {
   const sizes = parts.map(
     (_, i): Size => ({ key: `${i}`, what: "", one: "", today: 100, unit: 1, relieves: () => true }),
   );
@@ -30,82 +31,77 @@ async function searched(parts: readonly Part[], isCheap: boolean, isPossible = t
   const layouts = {
     sizes,
     withRoom: (layout: Layout) => layout,
+    withRealLimits: (layout: Layout) => layout,
+    completed: (layout: Layout) => layout,
     isValid: () => true,
-    priceOf: (layout: Layout) => sum(sizes, (size) => partOf(size).price * (countIn(layout, size) - 100)),
+    grainOf: () => 1,
+    grownIn: (layout: Layout) => sizes.filter((size) => countIn(layout, size) > 100),
+    priceOf: (layout: Layout) =>
+      sum(sizes, (size) => (partOf(size).price ?? 1) * (countIn(layout, size) - 100)),
   } as unknown as Layouts;
   const tried: number[][] = [];
-  const found = await searchPurchase({
-    layouts,
-    floor: TODAY,
-    top: isPossible ? withCounts(TODAY, sizes, () => 2000) : undefined,
-    isCheap,
-    layoutAt: (utilisation) =>
-      withCounts(TODAY, sizes, (size) => Math.max(100, roundedUp(size, partOf(size).demand / utilisation))),
-    isTooSmall: (layout) =>
-      !isCheap &&
-      sizes.some((size) => !partOf(size).isOfFault && partOf(size).demand > 1.1 * countIn(layout, size)),
-    passes: async (layout) => {
-      tried.push(countsIn(layout));
-      return sizes.every((size) => countIn(layout, size) >= partOf(size).needed);
+  const tryOut = async (layout: Layout) => {
+    tried.push(countsIn(layout));
+    const short = sizes.filter((size) => countIn(layout, size) < partOf(size).needed);
+    return { layout, isEnough: short.length === 0, behind: new Map(short.map((size) => [size, 1])) };
+  };
+  const saturatingCount = (size: Size) => partOf(size).demand;
+  const found = await searchPurchase(
+    { layouts, floor: TODAY, isCheap, tryOut, saturatingCount, isTooSlow: () => false },
+    {
+      lasting: withCounts(TODAY, sizes, (size) => partOf(size).estimate),
+      layout: withCounts(TODAY, sizes, (size) => partOf(size).forFault ?? partOf(size).estimate),
     },
-  });
-  return { best: found[0] && countsIn(found[0]), found: found.map(countsIn), tried };
+  );
+  const last = found.at(-1);
+  return { best: last?.isEnough ? countsIn(last.layout) : [], tried };
 }
 
-const SENSITIVE = { demand: 140, needed: 199, price: 1 };
+const SENSITIVE = { demand: 140, estimate: 170, needed: 199 };
 
-test("One sensitive size lowers the utilisation for all, and the dear ones go back to their demand.", async () => {
-  const { best, tried } = await searched([SENSITIVE, { demand: 300, needed: 300, price: 10 }], false);
-  expect(best).toEqual([200, 300]);
+test("After a miss, only the size behind it grows, and no long trial is far below a demand.", async () => {
+  const dear = { demand: 300, estimate: 340, needed: 300, price: 10 };
+  const { best, tried } = await searched([SENSITIVE, dear], false);
+  expect(Math.max(...tried.map(([, count = 0]) => count))).toBe(340);
+  expect(best[0]).toBeGreaterThanOrEqual(199);
+  expect(best[1]).toBeLessThan(1.05 * 300);
   expect(tried.filter(([first = 0, second = 0]) => first < 140 / 1.1 || second < 300 / 1.1)).toEqual([]);
 });
 
 test.each([true, false])(
   "A size that nothing needs is not bought, also without a price. Cheap runs: %s",
   async (isCheap) => {
-    const needless = [0, 0, 5].map((price) => ({ demand: 95, needed: 0, price }));
-    expect((await searched([SENSITIVE, ...needless], isCheap)).best?.slice(1)).toEqual([100, 100, 100]);
+    const needless = [0, 0, 5].map((price) => ({ demand: 95, estimate: 112, needed: 0, price }));
+    expect((await searched([SENSITIVE, ...needless], isCheap)).best.slice(1)).toEqual([100, 100, 100]);
   },
 );
 
-test("A size that is already near its demand still shrinks, if the budgets need far less.", async () => {
-  const congested = { demand: 400, needed: 130, price: 1, isOfFault: true };
-  const { best: [, count = 0] = [] } = await searched(
-    [{ demand: 150, needed: 155, price: 3 }, congested],
-    false,
-  );
-  expect(count).toBeGreaterThanOrEqual(130);
-  expect(count).toBeLessThan(1.15 * 130);
+test.each([
+  [0, 100],
+  [400, 400],
+])("What only a brief fault asks for is bought only after a miss: %i are needed.", async (needed, most) => {
+  const { best, tried } = await searched([{ demand: 50, estimate: 100, forFault: 400, needed }], false);
+  expect([tried[0], Math.max(...tried.flat()), best]).toEqual([[100], most, [most]]);
 });
 
-test("A needless size is given back, even if dearer sizes have used up the long trials.", async () => {
-  const dear = Array.from({ length: GIVE_BACK_TRIALS.long }, () => ({ demand: 105, needed: 110, price: 10 }));
-  const { best } = await searched([...dear, { demand: 102, needed: 0, price: 1 }], false);
-  expect(best?.at(-1)).toBe(100);
+test("With cheap runs, each size ends within two steps of what it needs, even below its demand.", async () => {
+  const {
+    best: [first = 0, second = 0],
+  } = await searched([SENSITIVE, { demand: 300, estimate: 350, needed: 230 }], true);
+  for (const share of [first / 199, second / 230]) {
+    expect(share).toBeGreaterThanOrEqual(1);
+    expect(share).toBeLessThan(1.04);
+  }
 });
 
-test("With cheap runs, each size ends within two steps of what it needs.", async () => {
-  const { best: [first = 0, second = 0] = [] } = await searched(
-    [SENSITIVE, { demand: 300, needed: 230, price: 1 }],
-    true,
-  );
-  expect(first).toBe(200);
-  expect(second / 230).toBeGreaterThanOrEqual(1);
-  expect(second / 230).toBeLessThan(1.04);
+test("The number of long trials does not grow with the number of sizes.", async () => {
+  const many = Array.from({ length: 30 }, (_, i) => ({ demand: 105, estimate: 140, needed: 105 + 2 * i }));
+  const { tried, best } = await searched(many, false);
+  expect(tried.length).toBeLessThanOrEqual(3 + TRIM_TRIALS.long);
+  expect(best.map((count, i) => count >= 105 + 2 * i)).toEqual(many.map(() => true));
 });
 
-test("The number of long trials does not grow with the number of sizes, and each later purchase is larger.", async () => {
-  const many = Array.from({ length: 30 }, (_, i) => ({ demand: 105, needed: 105 + 5 * i, price: 1 }));
-  const { tried, found } = await searched(many, false);
-  expect(tried.length).toBeLessThanOrEqual(7 + GIVE_BACK_TRIALS.long);
-  const totals = found.map((counts) => sum(counts));
-  expect(totals).toEqual(totals.toSorted((a, b) => a - b));
-  expect(found[0]?.every((count, i) => count >= 105 + 5 * i)).toBe(true);
-});
-
-test("If the ample system fails, one purchase is still tried.", async () => {
-  const fits = await searched([{ demand: 150, needed: 160, price: 1 }], false, false);
-  const hopeless = await searched([{ demand: 150, needed: 5000, price: 1 }], false, false);
-  expect(fits.best?.[0]).toBeGreaterThanOrEqual(160);
-  expect([hopeless.found, hopeless.tried.length]).toEqual([[], 1]);
+test("A search that nothing satisfies ends after five long trials.", async () => {
+  const { best, tried } = await searched([{ demand: 150, estimate: 180, needed: 50_000 }], false);
+  expect([best, tried.length]).toEqual([[], 5]);
 });

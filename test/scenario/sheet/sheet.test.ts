@@ -1,0 +1,121 @@
+import { sum } from "d3-array";
+import { expect, test } from "vitest";
+import { withMeasured } from "../../../src/analysis/capacity/measured-sheet.ts";
+import { type Sheet, sheetSchema } from "../../../src/result/capacity/sheet.ts";
+import { rowNameOf, sheetOf } from "../../../src/scenario/sheet/sheet.ts";
+import { shopTrials } from "../../analysis/capacity/order/order-of.ts";
+
+const SHOP = [
+  "run.to=30s",
+  "regions=[{id: eu, users: 100%, campuses: [a, b, c]}]",
+  "traffic.page.background=[{rate: 200/s}]",
+  "services.web={servers: 6, cores: 2, threads: 50, does: [logic: 30ms, call: db/get, call: db/put, call: bank, publish: mails], calls: {db: {pool: 5, whenFull: wait}}}",
+  "databases={db: {primary: a, replicas: [{in: b, applyRate: 500/s}], failover: 5s, cores: 4, maxConnections: 40, reads: {get: [logic: 4ms]}, writes: {put: [logic: 6ms]}}}",
+  "partners={bank: {serviceTime: 100ms, limit: 250/s}}",
+  "queues={mails: {consumers: 8, serviceTime: 20ms}}",
+];
+
+function sheetWith(...overrides: string[]): Sheet {
+  const scenario = shopTrials([...SHOP, ...overrides]).scenarioAt([]);
+  return sheetSchema.parse(sheetOf(scenario, { fromMs: 0, toMs: 30_000 }, 1));
+}
+
+const byName = ({ rows }: Sheet) => Object.fromEntries(rows.map((row) => [rowNameOf(row), row]));
+
+test("Each resource needs its rate times its time, and is full where that reaches what it has.", () => {
+  const sheet = sheetWith();
+  expect(byName(sheet)).toMatchObject({
+    "bank, calls": { needs: 200, has: 250, utilisation: 0.8, fullAt: 1.25 },
+    "db, open connections": { needs: 6 * 5, has: 40, fullAt: null },
+    "web, cores": { needs: 200 * 0.03, has: 12, fullAt: 2 },
+    "primary of db, cores": { needs: 200 * 0.01, has: 4 },
+    "replica of db, applied writes": { needs: 200, has: 500 },
+    "queue mails, consumers": { needs: 200 * 0.02, has: 8 },
+    "web, threads": { needs: expect.closeTo(200 * 0.14, 0), has: 300 },
+  });
+  const utilisations = sheet.rows.map(({ utilisation }) => utilisation);
+  expect(utilisations).toEqual(utilisations.toSorted((a, b) => b - a));
+});
+
+test("A run measures what the sheet has calculated.", async () => {
+  const trials = shopTrials(SHOP);
+  const { rows } = withMeasured(sheetWith(), trials.scenarioAt([]), await trials.result([]));
+  const ratios = rows.flatMap(({ needs, measured }) => (measured === undefined ? [] : measured / needs));
+  expect(ratios).toHaveLength(6);
+  for (const ratio of ratios) expect(Math.abs(ratio - 1)).toBeLessThan(0.15);
+});
+
+const UNEQUAL = [
+  "regions=[{id: us, users: 75%, campuses: [a, b]}, {id: eu, users: 25%, campuses: [c]}]",
+  "services.web.servers={us: 4, eu: 1}",
+];
+
+test("A row is that of the busiest region, and its loss is the worst of any region.", () => {
+  // eu is busier, but the loss of a data centre leaves us with 4 cores for 4.5.
+  expect(byName(sheetWith(...UNEQUAL))["web, cores"]).toMatchObject({
+    place: "eu",
+    needs: 1.5,
+    has: 2,
+    afterLoss: 4.5 / 4,
+  });
+});
+
+test("A lost data centre takes its share of the servers, and a primary without a failover.", () => {
+  const afterLoss = (name: string, ...overrides: string[]) =>
+    byName(sheetWith(...overrides))[name]?.afterLoss;
+  expect(afterLoss("web, cores")).toBe(6 / 8);
+  expect(afterLoss("web, cores", "services.web.servers={a: 3, b: 2, c: 1}")).toBe(6 / 6);
+  expect(afterLoss("primary of db, cores")).toBe(0.5);
+  expect(
+    afterLoss(
+      "primary of db, cores",
+      "databases.db={primary: a, replicas: [{in: b}], cores: 4, reads: {get: [logic: 4ms]}, writes: {put: [logic: 6ms]}}",
+    ),
+  ).toBeNull();
+});
+
+const IN_SETS = [
+  "sets={count: 2, storage: {commits: 300/s}}",
+  "services.web={shards: sets, servers: 6, cores: 2, threads: 50, does: [logic: 30ms, write: 1]}",
+];
+
+test("Sets share the demand, and the sheet says if they go down with their data centre.", () => {
+  const sheet = sheetWith(...IN_SETS);
+  expect(byName(sheet)).toMatchObject({
+    "web, cores": { needs: 3, has: 6 },
+    "database, commits": { needs: 100, has: 300 },
+  });
+  expect([sheet.losesSets, sheetWith(...IN_SETS, "sets.elsewhere=10s").losesSets]).toEqual([true, undefined]);
+});
+
+test("A hot row is busy for its share of the writes, and a carrier for its share of the bytes.", () => {
+  const rows = byName(
+    sheetWith(
+      "items={phone: {count: 1000, hot: {count: 1, share: 50%}, turn: 5ms}}",
+      "services.web={servers: 6, threads: 50, does: [write: phone]}",
+      "carriers={uplink: {bandwidth: 100Mbps}, downlink: {bandwidth: 100Mbps}}",
+      "requests.page.bytes={up: 500B, down: 20kB}",
+    ),
+  );
+  const [ofRow] = Object.values(rows).filter(({ component }) => component.includes("phone"));
+  expect(ofRow?.utilisation).toBeCloseTo(100 * 0.005, 2);
+  const downlinks = ["fixed", "mobile"].map((name) => rows[`carrier ${name}, downlink`]?.needs ?? 0);
+  expect(sum(downlinks)).toBe(200 * 20_000 * 8);
+});
+
+test("Owners of partitions are as busy as the one with the most partitions.", () => {
+  const owners = "queues.mails={partitions: 12, readBy: owner, consumers: 8, serviceTime: 20ms}";
+  expect(byName(sheetWith(owners))).toMatchObject({
+    "queue mails, consumers": { needs: 4, has: 6 },
+    "queue mails, partitions": { needs: 4, has: 12 },
+  });
+});
+
+test("An autoscaled service has the cores of its maximum.", () => {
+  expect(byName(sheetWith("services.web.scaling={min: 6, max: 9, target: 60%}"))["web, cores"]).toMatchObject(
+    {
+      has: 18,
+      isAtMaximum: true,
+    },
+  );
+});
