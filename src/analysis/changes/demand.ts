@@ -1,6 +1,6 @@
 /**
  * The *demand* on a size: the count at which its busiest component would be just saturated. It is measured in an *ample* system, in which no
- * bottleneck hides another. Capacity plans and fixes both begin with this estimate.
+ * bottleneck hides another. Fixes begin with this estimate.
  */
 import { max } from "d3-array";
 import type { Headroom } from "../../result/parts/headroom.ts";

@@ -9,6 +9,7 @@ import { busyByLoad, fullAt, utilisationsByName } from "../../../src/analysis/ca
 import { unsimulatedSpans } from "../../../src/report/capacity/demand-chart.ts";
 import { endsDuringPeak } from "../../../src/result/capacity/demand.ts";
 import { headroomByPart } from "../../../src/result/parts/headroom.ts";
+import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { SHOP, shopTrials } from "./order/order-of.ts";
 
@@ -160,7 +161,7 @@ test("The busiest component of one period is no bottleneck if another period of 
   ]);
   const result = await trials.result([]);
   expect(result.goals?.[0]?.miss?.periods).toHaveLength(2);
-  expect(bottlenecksOfMiss(trials.scenarioAt([]), result, "up").map(({ part }) => part)).toEqual([
+  expect(bottlenecksOfMiss(trials.scenarioAt([]) as Scenario, result, "up").map(({ part }) => part)).toEqual([
     "service search",
   ]);
 });
@@ -181,7 +182,7 @@ test.each([
       "partners={provider: {serviceTime: 200ms, connections: 3}}",
       "budgets=[{id: fast, figure: latency, step: page, quantile: 90%, max: 500ms}]",
     ]);
-    const found = bottlenecksOfMiss(trials.scenarioAt([]), await trials.result([]), "fast");
+    const found = bottlenecksOfMiss(trials.scenarioAt([]) as Scenario, await trials.result([]), "fast");
     expect(found.map(({ part }) => part)).toEqual([part]);
   },
 );
@@ -194,6 +195,6 @@ test("A busier component that the requests of a budget never reach is not its bo
     "services.search={servers: 1, threads: 5, cores: 1, does: [logic: 100ms]}",
     "budgets=[{id: fast, figure: latency, step: page, quantile: 90%, max: 300ms}]",
   ]);
-  const found = bottlenecksOfMiss(trials.scenarioAt([]), await trials.result([]), "fast");
+  const found = bottlenecksOfMiss(trials.scenarioAt([]) as Scenario, await trials.result([]), "fast");
   expect(found.map(({ part }) => part)).toEqual(["service web"]);
 });

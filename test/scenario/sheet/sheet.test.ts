@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { expect, test } from "vitest";
 import { withMeasured } from "../../../src/analysis/capacity/measured-sheet.ts";
 import { type Sheet, sheetSchema } from "../../../src/result/capacity/sheet.ts";
+import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { rowNameOf, sheetOf } from "../../../src/scenario/sheet/sheet.ts";
 import { shopTrials } from "../../analysis/capacity/order/order-of.ts";
 
@@ -16,7 +17,7 @@ const SHOP = [
 ];
 
 function sheetWith(...overrides: string[]): Sheet {
-  const scenario = shopTrials([...SHOP, ...overrides]).scenarioAt([]);
+  const scenario = shopTrials([...SHOP, ...overrides]).scenarioAt([]) as Scenario;
   return sheetSchema.parse(sheetOf(scenario, { fromMs: 0, toMs: 30_000 }, 1));
 }
 
@@ -39,7 +40,7 @@ test("Each resource needs its rate times its time, and is full where that reache
 
 test("A run measures what the sheet has calculated.", async () => {
   const trials = shopTrials(SHOP);
-  const { rows } = withMeasured(sheetWith(), trials.scenarioAt([]), await trials.result([]));
+  const { rows } = withMeasured(sheetWith(), trials.scenarioAt([]) as Scenario, await trials.result([]));
   const ratios = rows.flatMap(({ needs, measured }) => (measured === undefined ? [] : measured / needs));
   expect(ratios).toHaveLength(6);
   for (const ratio of ratios) expect(Math.abs(ratio - 1)).toBeLessThan(0.15);
