@@ -7,6 +7,7 @@ import { givenRange, loadsBetween } from "../../src/analysis/capacity/load-range
 import { main } from "../../src/cli/main.ts";
 import { capacityAnswer } from "../../src/findings/capacity/capacity-answer.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
+import { caseResultOf } from "../../src/result/capacity/order.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { optionsOf, overridesInCommand } from "../../src/result/text/command-text.ts";
 import { limitsOf } from "../../src/scenario/budgets/limits-of.ts";
@@ -136,22 +137,13 @@ test("The limit of a steady system is below the load that fills it.", async () =
   expect(80 * (found.missed?.number ?? 0)).toBeGreaterThan(800);
 });
 
-test("A slightly too coarse --scale is refined. A far too coarse one proves and orders nothing.", async () => {
+test("A slightly too coarse --scale is refined. A far too coarse one proves no limit, and a purchase is checked at a finer one.", async () => {
   const near = await search("near", SHOP, "--scale", "1/10", "--runs", "10");
   expect(near.found.tested.plan.flags).toEqual(["--scale", "1/8"]);
-  expect(near.found.tooCoarse).toBeUndefined();
-  const { code, found, page } = await search(
-    "far",
-    SHOP.replace("97%", "80%"),
-    "--scale",
-    "1/40",
-    "--plan",
-    "2",
-  );
-  expect(code).toBe(3);
-  expect(found).toMatchObject({ status: "found", proven: null, tooCoarse: { k: 40, decidingK: 9 } });
-  expect(found).not.toHaveProperty("order");
-  expect(/<h1.*<\/h1>/s.exec(page)?.[0]).toContain("No capacity plan");
+  const { found } = await search("far", SHOP.replace("97%", "80%"), "--scale", "1/40", "--plan", "2");
+  const planned = caseResultOf(found.order?.choices[found.order.recommended ?? 0], "planned");
+  expect([found.proven, planned?.verdict]).toEqual([null, "met"]);
+  expect(Number(planned?.command.match(/--scale 1\/(\d+)/)?.[1])).toBeLessThan(20);
 });
 
 test("With long runs, only the proof has many seeds, and it lies just below the known limit.", async () => {

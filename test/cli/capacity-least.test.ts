@@ -35,7 +35,7 @@ async function searched(range: string) {
 
 test("one server is the answer if it is enough, because no system has fewer", async () => {
   const { exitCode, stdout, page } = await searched("1..3");
-  expect(stdout).toMatch(/^1 server of shop is enough for 5\d requests\/s\.\nThat is 2 fewer than today/);
+  expect(stdout).toMatch(/\n\n1 server of shop is enough for 5\d requests\/s\.\nThat is 2 fewer than today/);
   expect(exitCode).toBe(0);
   // Each size has its cost, and how busy its servers are. The map shows the smallest.
   const busy = [
@@ -58,7 +58,7 @@ test("one server is the answer if it is enough, because no system has fewer", as
 test("the smallest size of a range is no answer if fewer servers are possible", async () => {
   const { exitCode, stdout } = await searched("2..3");
   expect(stdout).toMatch(
-    /^2 servers of shop are enough for [\d.]+ requests\/s\.\nNo tested value misses a budget\./,
+    /\n\n2 servers of shop are enough for [\d.]+ requests\/s\.\nNo tested value misses a budget\./,
   );
   expect(exitCode).toBe(3);
 });

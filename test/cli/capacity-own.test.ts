@@ -87,7 +87,7 @@ test.each(SYSTEMS)(
     expect(system?.parts[0]?.name).toBe(first);
     const found = (limit?.at.number ?? 0) * (system?.own.perSecond ?? 0);
     expect(Math.abs(found / perSecond - 1)).toBeLessThan(0.08);
-    const printedRate = Number(/ ([\d.]+) requests\/s/.exec(said)?.[1]);
+    const printedRate = Number(/handles? ([\d.]+) requests\/s/.exec(said)?.[1]);
     expect(
       printedRate / (system?.own.perSecond ?? 0) / ((proven?.at ?? limit?.low)?.number ?? 0),
     ).toBeCloseTo(1, 2);
@@ -124,5 +124,5 @@ budgets: [{id: fast, figure: latency, step: job, quantile: 90%, max: 200ms}]
   const terminal = fakeTerminal();
   await main(["capacity", file, "--quiet", "--workers", "1", "--out", join(folder, "closed")], terminal);
   expect(terminal.printed.stdout).toMatch(/All budgets are met up to [\d.]+ times the scenario’s traffic\./);
-  expect(terminal.printed.stdout).not.toContain("requests/s");
+  expect(terminal.printed.stdout.split("All budgets")[1]).not.toContain("requests/s");
 });

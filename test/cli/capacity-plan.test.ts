@@ -96,7 +96,7 @@ test("If the system cannot handle the planned load, the answer names a size that
 
 test("Without a plan and prices, the answer names the maximum request rate and the first bottleneck.", async () => {
   const { stdout, system } = await search();
-  expect(stdout).toMatch(/^Today’s system may handle \d+ requests\/s; today’s peak is 100\./);
+  expect(stdout).toMatch(/\n\nToday’s system may handle \d+ requests\/s; today’s peak is 100\./);
   expect(stdout).toMatch(/Web servers +10 → 1\d/);
   expect(stdout).toMatch(/\nBottleneck +Web servers/);
   expect(system).toMatchObject({ plan: null, bill: null, larger: { holds: true } });

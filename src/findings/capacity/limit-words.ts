@@ -2,7 +2,7 @@
 import type { Order, RaisedLimit } from "../../result/capacity/order.ts";
 import { amountText, costText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
-import { needsText } from "./sheet-words.ts";
+import { needsText } from "./shortage-words.ts";
 
 /** "the rate limit of psp from 500/s to 750/s" */
 export function raiseText({ what, from, to, texts }: RaisedLimit): string {

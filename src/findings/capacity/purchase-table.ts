@@ -4,7 +4,7 @@ import { amountText } from "../../result/schema/bill.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { addedCostText, type Headroom, priceOf, signedText, whenText } from "./order-table.ts";
-import { needsText } from "./sheet-words.ts";
+import { needsText } from "./shortage-words.ts";
 
 /** A value that a purchase changes, in one place. */
 interface ChangedValue {

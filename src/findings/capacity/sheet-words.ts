@@ -1,29 +1,10 @@
 /** The sizing sheet as a table. Page and terminal draw the same one. */
-import type { Shortage } from "../../result/capacity/order.ts";
 import type { Sheet, SheetRow } from "../../result/capacity/sheet.ts";
-import { bandwidthText, countText, factorText, percentText } from "../../result/number-text.ts";
-import { countWithDigits } from "../../result/text/people-text.ts";
+import { countText, factorText, percentText } from "../../result/number-text.ts";
 import { terminalTable } from "../../result/text/terminal-table.ts";
 import { clipMiddle, wrapped } from "../../result/text/terminal-text.ts";
 import { rateText } from "./search-words.ts";
-
-/** "8.4", "600/s", "2.5 Gbps" */
-export function amountIn(unit: SheetRow["unit"], amount: number): string {
-  if (unit === "bandwidth") return bandwidthText(amount);
-  const digits =
-    amount < 10 ? Number(amount.toPrecision(2)).toString() : countWithDigits(amount, amount < 100 ? 2 : 3);
-  return unit === "rate" ? `${digits}/s` : digits;
-}
-
-/** "needs 60 cores, has 52", "needs 600 calls/s, has 500/s" */
-export function needsText({ resource, unit, needs, has }: Shortage): string {
-  const needed = unit === "bandwidth" ? amountIn(unit, needs) : `${amountIn("count", needs)} ${resource}`;
-  return `needs ${needed}${unit === "rate" ? "/s" : ""}, has ${amountIn(unit, has)}`;
-}
-
-/** "web in east needs 60 cores, has 52" */
-export const shortageText = (shortage: Shortage): string =>
-  `${shortage.component}${shortage.place && ` (${shortage.place})`} ${needsText(shortage)}`;
+import { amountIn } from "./shortage-words.ts";
 
 /** "12,000 requests/s (2 times today’s), by arithmetic" */
 export const sheetTitle = ({ growth, perSecond }: Sheet): string =>

@@ -4,28 +4,8 @@ import { enlargedAll } from "./enlarged.ts";
 import type { Estimate } from "./estimate/arithmetic.ts";
 import { areEqual, countIn, type Layout, type Layouts, withCounts } from "./layout.ts";
 import { isPool, type Size } from "./size.ts";
+import type { PurchaseSearch, Trial } from "./trial.ts";
 import { trimmed } from "./trim.ts";
-
-/** A layout, and how it fared. */
-export interface Trial {
-  readonly layout: Layout;
-  readonly isEnough: boolean;
-  /** If it is not: the sizes behind that, each with the factor by which its load asks it to grow. */
-  readonly behind: ReadonlyMap<Size, number>;
-}
-
-export interface PurchaseSearch<Tried extends Trial = Trial> {
-  readonly layouts: Layouts;
-  /** The purchase includes this one. */
-  readonly floor: Layout;
-  readonly isCheap: boolean;
-  /** @param lowered the sizes in which it differs from a layout that is enough, if there is one */
-  tryOut(layout: Layout, lowered?: readonly Size[]): Promise<Tried>;
-  /** The count at which a size would be just saturated, beside the other sizes of a layout that is enough. */
-  saturatingCount(size: Size, enough: Tried): number;
-  /** Whether a run of a smaller layout would take far longer than that of a layout which is enough. */
-  isTooSlow(smaller: Layout, enough: Tried): boolean;
-}
 
 /** After each miss, the sizes behind it grow by at least the next of these factors, and at most by the last. */
 const GROWTH = { long: [1.15, 1.3, 1.6, 2], cheap: [1.15, 1.3, 1.6, 2, 2, 2, 2] };

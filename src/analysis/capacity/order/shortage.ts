@@ -1,5 +1,5 @@
 /** What arithmetic says about a size that is too small. */
-import { shortageText } from "../../../findings/capacity/sheet-words.ts";
+import { shortageText } from "../../../findings/capacity/shortage-words.ts";
 import { isScalingMinimum, type Shortage } from "../../../result/capacity/order.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { withoutUndefined } from "../../../result/without-undefined.ts";

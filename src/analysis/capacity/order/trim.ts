@@ -1,8 +1,8 @@
 /** Makes a purchase that is enough smaller, in a fixed number of trials. All sizes shrink together, and a miss tells which of them went too far. */
 import { greatest, sum } from "d3-array";
 import { areEqual, countIn, type Layout, withCounts } from "./layout.ts";
-import type { PurchaseSearch, Trial } from "./search-purchase.ts";
 import type { Size } from "./size.ts";
+import type { PurchaseSearch, Trial } from "./trial.ts";
 
 /** Maximum number of trials, if runs are long and if they are cheap. */
 export const TRIM_TRIALS = { long: 4, cheap: 40 };

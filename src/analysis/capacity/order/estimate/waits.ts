@@ -1,6 +1,5 @@
 /** How long requests wait at a busy resource, and how long budgets and timeouts let them. These are rough rules, which runs correct. */
 import { max, min, sum } from "d3-array";
-import { compileDistribution } from "../../../../kernel/compile-distribution.ts";
 import { oncePer } from "../../../../result/once-per.ts";
 import { reachOfSteps, SETS } from "../../../../scenario/failures/reach.ts";
 import { operationsOf } from "../../../../scenario/flow/operations.ts";
@@ -56,7 +55,7 @@ const variationOf = oncePer((service: ServiceSpec): number => {
   const steps = listsOf(service).flatMap((work) =>
     operationsOf(work).flatMap(({ operation }) => operation.logic ?? operation.wait ?? []),
   );
-  const excesses = steps.map(compileDistribution).map((time) => time.quantile(0.9) / time.mean - 1);
+  const excesses = steps.map((time) => quantileMs(0.9)(time) / meanMs(time) - 1);
   return ((max(excesses) ?? 0) / EXPONENTIAL_EXCESS) ** 2;
 });
 
