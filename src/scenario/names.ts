@@ -132,6 +132,16 @@ export const periodOfFault = ({
   toMs: at + lasts,
 });
 
+/** The value of a setting at a time, if an action has changed it. */
+export function valueByHandAt(scenario: Scenario, setting: string, atMs: number): number | undefined {
+  const inForce = activeActions(scenario).filter(
+    ({ set, at, for: lastsMs = Number.POSITIVE_INFINITY }) =>
+      set === setting && at <= atMs && atMs < at + lastsMs,
+  );
+  const last = inForce.toSorted((a, b) => a.at - b.at).at(-1);
+  return last && Number(last.to);
+}
+
 /** The values to which actions change a setting. */
 export const valuesByHand = (scenario: Scenario, setting: string): number[] =>
   activeActions(scenario).flatMap(({ set, to }) => (set === setting ? Number(to) : []));

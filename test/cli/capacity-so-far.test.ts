@@ -214,3 +214,17 @@ test.each([false, true])(
     );
   },
 );
+
+test("Arithmetic gives no verdict: today's system is enough if the backlog of a short overload drains.", async () => {
+  const spike = [
+    "traffic.page.background=[{rate: 4/s}, {from: 2s, to: 14s, rate: 20/s}]",
+    "run.to=40s",
+    "services.web.threads=200",
+    "budgets=[{id: up, figure: availability, min: 95%}]",
+  ];
+  const search = plan("spike", asIfLong, SHOP, [...spike.flatMap((set) => ["--set", set]), "--plan", "1"]);
+  expect(await search.ended).toBe(0);
+  const { order, sheet } = capacityResultSchema.parse(JSON.parse(search.text("capacity.json")));
+  expect(sheet?.rows[0]?.degraded).toBeGreaterThan(1.1);
+  expect(order?.choices[0]?.cells[0]?.verdict).toBe("met");
+});

@@ -72,7 +72,8 @@ function withHeadline(result: CapacityResult, options: Options, answer: SearchAn
   const { order } = result;
   const { all, advised } = options;
   const [today] = all;
-  const limits = order?.isConditional && order.limits ? [`First ${limitsText(order.limits)}.`] : [];
+  const limits =
+    order?.isConditional && order.limits ? [`First ${limitsText(order.limits, headroomOf(order))}.`] : [];
   const details = [
     ...limits,
     ...briefFaultTexts(order?.briefFaults, unitOf(result)),
@@ -249,7 +250,7 @@ function untestedTexts(order: Order): string[] {
       : []),
     ...(limits && !isConditional
       ? [
-          `the budgets are met at the planned traffic with today’s limits, but for headroom ${limitsText(limits)}`,
+          `the budgets are met with today’s limits, but by arithmetic the plan reaches them: ${limitsText(limits, headroomOf(order))}`,
         ]
       : []),
     ...missedPeakTexts(demand),

@@ -109,7 +109,7 @@ function wordingOf(
 
 /** What a plan that has not searched for the limit knows about today's system. */
 export function todayAtPlan(result: CapacityResult, { all: [today], advised }: Options): SearchAnswer {
-  const { verdict, why, seeds } = today.cells[0] ?? {};
+  const { verdict } = today.cells[0] ?? {};
   const figure = loadText(result, wantedLoad(result));
   const isEnough = verdict === "met" && advised === today;
   const finding = { met: "meets its budgets at", undecided: "may not be enough for" }[verdict as string];
@@ -117,7 +117,7 @@ export function todayAtPlan(result: CapacityResult, { all: [today], advised }: O
     tone: isEnough ? "good" : verdict === "met" || verdict === "undecided" ? "warn" : "bad",
     figure,
     headline: `Today’s system ${isEnough ? "is enough for" : (finding ?? "is not enough for")} the planned ${figure}`,
-    details: seeds === 0 && why ? [`${capitalised(why)}.`] : [],
+    details: [],
   };
 }
 

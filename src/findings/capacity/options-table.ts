@@ -85,7 +85,6 @@ function verdictCell(cell: Cell | undefined): TableCell {
   if (verdict === "met")
     return seeds === 1 ? { text: verdict, seeds } : { text: verdict, tone: TONES.met, seeds };
   const remarks = [
-    ...(seeds === 0 ? ["by arithmetic"] : []),
     ...(goals.length > 0 ? [quotedText(goals, 2)] : []),
     ...(failure && errorRate > 0 ? [`${visibleShareText(errorRate)} errors`] : []),
   ];

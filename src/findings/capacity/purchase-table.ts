@@ -4,7 +4,7 @@ import { amountText } from "../../result/schema/bill.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { addedCostText, type Headroom, priceOf, signedText, whenText } from "./order-table.ts";
-import { needsText } from "./shortage-words.ts";
+import { needsText, situationText } from "./shortage-words.ts";
 
 /** A value that a purchase changes, in one place. */
 interface ChangedValue {
@@ -87,8 +87,8 @@ function reasonText(
   const isShort = shortage !== undefined && shortage.needs > shortage.has;
   if (without !== undefined && !isShort) return `with less, ${shortfallText(headroom, without)}`;
   if (shortage === undefined) return follows && FOLLOWS[follows];
-  const { fault, place, isAtMinimum } = shortage;
-  const when = fault === undefined ? whenText(headroom, shortage) : `during the fault ${fault}`;
+  const { place, isAtMinimum } = shortage;
+  const when = situationText(headroom, shortage);
   const figures = `${place.includes("one ") ? `${place.split(", ").at(-1)} ` : ""}${needsText(shortage)}`;
   if (isAtMinimum) return `scaling is too slow: ${figures} at its minimum, ${when}`;
   return `${figures}, ${when}${isShort ? "" : ". That leaves too little for waits and bursts"}`;

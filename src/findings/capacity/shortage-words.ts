@@ -3,6 +3,7 @@ import type { Shortage } from "../../result/capacity/order.ts";
 import type { SheetRow } from "../../result/capacity/sheet.ts";
 import { bandwidthText } from "../../result/number-text.ts";
 import { countWithDigits } from "../../result/text/people-text.ts";
+import { type Headroom, whenText } from "./order-table.ts";
 
 /** "8.4", "600/s", "2.5 Gbps" */
 export function amountIn(unit: SheetRow["unit"], amount: number): string {
@@ -14,10 +15,13 @@ export function amountIn(unit: SheetRow["unit"], amount: number): string {
 
 /** "needs 60 cores, has 52", "needs 600 calls/s, has 500/s" */
 export function needsText({ resource, unit, needs, has }: Shortage): string {
-  const needed = unit === "bandwidth" ? amountIn(unit, needs) : `${amountIn("count", needs)} ${resource}`;
+  const about = amountIn(unit, needs) === amountIn(unit, has) && needs > has ? "just over " : "";
+  const amount = amountIn(unit === "rate" ? "count" : unit, needs);
+  const noun = amount === "1" ? resource.replace(/s$/, "") : resource;
+  const needed = `${about}${amount}${unit === "bandwidth" ? "" : ` ${noun}`}`;
   return `needs ${needed}${unit === "rate" ? "/s" : ""}, has ${amountIn(unit, has)}`;
 }
 
-/** "web in east needs 60 cores, has 52" */
-export const shortageText = (shortage: Shortage): string =>
-  `${shortage.component}${shortage.place && ` (${shortage.place})`} ${needsText(shortage)}`;
+/** "if processing is 20 % slower", "during the fault “purge”" */
+export const situationText = (headroom: Headroom | undefined, shortage: Shortage): string =>
+  shortage.fault === undefined ? whenText(headroom, shortage) : `during the fault ${shortage.fault}`;

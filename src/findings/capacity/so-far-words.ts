@@ -19,8 +19,8 @@ const buyText = ({ bill }: PlanSoFar, purchase: PurchaseSoFar): string =>
   purchase.items.length === 0 ? "nothing has to be bought" : addText(priceOf(purchase), bill?.unit);
 
 /** The limits that a purchase assumes, and what it spends on brief faults. */
-function conditionsOf({ bill }: PlanSoFar, { limits, briefFaults }: PurchaseSoFar): string[] {
-  const ofLimits = limits ? [`Not for sale, but assumed: ${limitsText(limits)}.`] : [];
+function conditionsOf({ bill, headroom }: PlanSoFar, { limits, briefFaults }: PurchaseSoFar): string[] {
+  const ofLimits = limits ? [`Not for sale, but assumed: ${limitsText(limits, headroom)}.`] : [];
   return [...briefFaultTexts(briefFaults, bill?.unit), ...ofLimits];
 }
 

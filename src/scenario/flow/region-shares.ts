@@ -114,7 +114,7 @@ function addCalls(
 }
 
 /** By region: the share of a queue's messages that is consumed there. */
-function consumersShares(scenario: Scenario, queue: QueueSpec): number[] {
+export function consumersShares(scenario: Scenario, queue: QueueSpec): number[] {
   const { regions } = scenario;
   if (queue.isShared) {
     const [campus = ""] = campusesOfQueue(scenario, queue);

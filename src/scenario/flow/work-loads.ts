@@ -9,11 +9,13 @@
  *
  * Calls have no cycles, so one pass adds them up. Queues can close a cycle, so the pass is repeated until the consumers' rates stop growing.
  */
+
 import { sum } from "d3-array";
 import { STEPS } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { cachedShare } from "../databases/queries.ts";
-import { activeActions } from "../names.ts";
+import { activeActions, valuesByHand } from "../names.ts";
+import { settingOfQueue } from "../parts/actions.ts";
 import { isBuiltIn, type QueueSpec, queueCount, queuesByName } from "../parts/queues.ts";
 import { retriesOf, triesOfUser } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
@@ -70,7 +72,7 @@ export function workLoads(scenario: Scenario, bound: LoadBound, admission: Admis
   let loads = followCalls(scenario, rules, atAccess, []);
   let previousRps = 0;
   for (let hop = 0; hop < HOPS_MAX; hop++) {
-    const calls = consumerCalls(scenario, loads);
+    const calls = consumerCalls(scenario, bound, loads);
     const callsRps = sum(calls, ({ rps }) => rps);
     if (callsRps <= previousRps * CONVERGED_GROWTH) break;
     previousRps = callsRps;
@@ -175,11 +177,16 @@ interface ConsumerCall {
 }
 
 /** The calls that consumers make to services: one for each message, up to the consumers' capacity. */
-function consumerCalls(scenario: Scenario, loads: WorkLoads): ConsumerCall[] {
+function consumerCalls(scenario: Scenario, bound: LoadBound, loads: WorkLoads): ConsumerCall[] {
   return definedQueues(scenario).flatMap(([name, spec]) => {
     const called = loads.atServices.find(({ kind }) => kind === spec.calls);
     if (called === undefined) return [];
-    const capacityRps = (1000 * queueCount(spec, scenario) * spec.consumers) / called.heldMs;
+    const byHand = bound.kind === "peak" ? valuesByHand(scenario, settingOfQueue(name)) : [];
+    const consumers = Math.min(
+      Math.max(spec.consumers, ...byHand),
+      spec.consumersMax ?? Number.POSITIVE_INFINITY,
+    );
+    const capacityRps = (1000 * queueCount(spec, scenario) * consumers) / called.heldMs;
     return [{ to: called.kind, rps: Math.min(publishedRps(name, loads), capacityRps) }];
   });
 }

@@ -2,6 +2,7 @@
 import { max, sum } from "d3-array";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { meanMs } from "../flow/times.ts";
+import { valueByHandAt } from "../names.ts";
 import { withoutPartsGivenUp } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import { MAX_CONNECTIONS, type Resource } from "./resource.ts";
@@ -13,6 +14,8 @@ export interface Demand extends Resource {
   /** By step of the traffic. */
   readonly series: readonly number[];
   readonly peak: number;
+  /** The start of the last step with the peak, apart from faults. The actions of that time count. */
+  readonly peakMs: number;
   /** If a fault leaves a link only a share of its bandwidth: that share. The amounts above are divided by it. */
   readonly bandwidthShare?: number;
 }
@@ -42,15 +45,17 @@ export function demandsOf(scenario: Scenario, { peaks, shapes, startsMs }: Traff
               resource.demand,
               sum(parts, ({ demand, shares }) => demand * (shares[step] ?? 0)),
             );
-      return [
-        key,
-        withSeries(
-          resource,
-          startsMs.map((_, step) => demandIn(step)),
-        ),
-      ];
+      const series = startsMs.map((_, step) => demandIn(step));
+      const peakMs = startsMs[series.lastIndexOf(max(series) ?? 0)] ?? 0;
+      return [key, withSeries({ ...withPoolAt(scenario, resource, peakMs), peakMs }, series)];
     }),
   );
+}
+
+function withPoolAt(scenario: Scenario, resource: Resource, atMs: number): Resource {
+  const { pool, each } = resource;
+  const size = pool && valueByHandAt(scenario, pool.key, atMs);
+  return size ? { ...resource, each: (each * size) / pool.size, pool: { ...pool, size } } : resource;
 }
 
 /** The scenario once all its degradation rules have acted. The gala's rules do not name the work that they turn off, but its share. */

@@ -11,7 +11,10 @@ import {
 } from "../defaults/undescribed-sizes.ts";
 import { busyCores, busyPlaces, type LoadEstimate, rateOf } from "../flow/flow.ts";
 import { instanceShares } from "../flow/instance-shares.ts";
+import { messagesTo } from "../flow/operations.ts";
 import type { StartRates } from "../flow/rates.ts";
+import { consumersShares } from "../flow/region-shares.ts";
+import { definedQueues } from "../flow/work-loads.ts";
 import { usesCarriers } from "../parts/traffic.ts";
 import { coresOf, serversByCarrier } from "../places/campus-weights.ts";
 import { bytesOfStep } from "../places/links.ts";
@@ -20,7 +23,7 @@ import { hostOf } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
-import type { RegionalCalls } from "./calls.ts";
+import { type RegionalCalls, senders } from "./calls.ts";
 import { regionText } from "./of-services.ts";
 import { kindOf, type Resource } from "./resource.ts";
 
@@ -98,6 +101,7 @@ export function ofLines(
   if (described.length === 0) return [];
   const transfers = [
     ...calls.flatMap((call) => transfersOfCalls(scenario, call)),
+    ...transfersOfMessages(scenario, flow),
     ...transfersOfLogs(scenario, flow),
     ...transfersOfPackets(scenario, rates),
   ];
@@ -140,6 +144,16 @@ function transfersOfCalls(scenario: Scenario, call: RegionalCalls): Transfer[] {
     [region, host, share * rateRps * up],
     [host, region, share * rateRps * down],
   ]);
+}
+
+/** A queue that all sets share gets the messages of the other regions over their lines. */
+function transfersOfMessages(scenario: Scenario, flow: LoadEstimate): Transfer[] {
+  const shared = definedQueues(scenario).filter(([, { isShared }]) => isShared);
+  return cross(shared, senders(scenario, flow)).flatMap(([[name, queue], { work, rateRps, origins }]) => {
+    const home = consumersShares(scenario, queue).indexOf(1);
+    const bytesPerSecond = rateRps * messagesTo(name, work) * (queue.bytes ?? scenario.bytes.service);
+    return origins.map((share, region): Transfer => [region, home, share * bytesPerSecond]);
+  });
 }
 
 const transfersOfLogs = (scenario: Scenario, flow: LoadEstimate): Transfer[] =>

@@ -7,14 +7,14 @@ import { regionShares } from "../flow/region-shares.ts";
 import { loadsByShard } from "../flow/shard-loads.ts";
 import { meanMs, timesNeeded } from "../flow/times.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
-import { serversPerShard } from "../places/service-places.ts";
+import { hostOf, serversPerShard } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { connectionDemands, poolsOfServer } from "../services/connections.ts";
-import { isInCells, shardNoun } from "../services/shards.ts";
+import { isInCells, shardNoun, shardsCalledBy } from "../services/shards.ts";
 import { type ServiceSpec, serviceOf } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
-import type { RegionalCalls } from "./calls.ts";
-import { APPLY_RATE, kindOf, MAX_CONNECTIONS, type Resource } from "./resource.ts";
+import { type RegionalCalls, roundTripMs } from "./calls.ts";
+import { APPLY_RATE, kindOf, MAX_CONNECTIONS, type Resource, TOKEN_BUCKET } from "./resource.ts";
 
 /** The name of a region, if the system has several. */
 export const regionText = ({ regions }: Scenario, region: number): string =>
@@ -121,9 +121,11 @@ export function ofPools(scenario: Scenario, calls: readonly RegionalCalls[]): Re
     const to = serviceOf(kind);
     const caller = services[service] as ServiceSpec;
     const { pool = NO_LIMIT, network: delayMs = 0, timeout = NO_LIMIT } = caller.calls[to] ?? {};
-    const wayMs = delayMs + (databases[to] === undefined ? 0 : 2 * network.campusDelay);
+    const wayMs =
+      delayMs + (databases[to] === undefined ? roundTripMs(scenario, region, to) : 2 * network.campusDelay);
     const servers = sum(serversPerShard(scenario, region, caller));
     if (servers === 0) return [];
+    const { callShare, poolShare } = busiestShard(scenario, caller, to);
     return {
       kind: kindOf("calls", "poolUtilisation"),
       name: callId(service, to),
@@ -132,13 +134,56 @@ export function ofPools(scenario: Scenario, calls: readonly RegionalCalls[]): Re
       resource: "connections",
       unit: "count",
       place: regionText(scenario, region),
-      demand: sum(same, (call) => call.rateRps * Math.min(timeout, ofCall(call.to) + wayMs)) / 1000,
-      each: pool * poolsOfServer(scenario, caller, to),
+      demand:
+        (callShare * sum(same, (call) => call.rateRps * Math.min(timeout, ofCall(call.to) + wayMs))) / 1000,
+      each: poolShare * pool * poolsOfServer(scenario, caller, to),
+      pool: { key: `services.${service}.calls.${to}.pool`, size: pool },
       servers,
-      rateRps: sum(same, ({ rateRps }) => rateRps),
+      rateRps: callShare * sum(same, ({ rateRps }) => rateRps),
       region,
       service,
     };
+  });
+}
+
+/** The shares of a server's calls to a service, and of its pools, that go to the busiest shard. Equal shards count as one. */
+function busiestShard(
+  scenario: Scenario,
+  caller: ServiceSpec,
+  to: string,
+): { callShare: number; poolShare: number } {
+  const called = scenario.services?.[to];
+  const shards = called ? shardsCalledBy(caller, called, scenario) : 1;
+  return called?.largest === undefined || shards === 1
+    ? { callShare: 1, poolShare: 1 }
+    : { callShare: called.largest, poolShare: 1 / shards };
+}
+
+/** A token bucket hides the demand behind it, so it has a row of its own. */
+export function ofBuckets(scenario: Scenario, calls: readonly RegionalCalls[]): Resource[] {
+  return Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
+    const { overload, largest } = service;
+    if (overload?.kind !== "tokenBucket" || scenario.databases?.[name] !== undefined) return [];
+    const own = calls.filter(({ to }) => serviceOf(to) === name);
+    const byHost = groups(own, ({ region }) => hostOf(scenario, region, service));
+    return byHost.map(([region, arriving]): Resource => {
+      const shards = serversPerShard(scenario, region, service).filter((servers) => servers > 0);
+      return {
+        kind: TOKEN_BUCKET,
+        name,
+        part: placedId(name, region),
+        component: `token bucket of ${name}`,
+        resource: "calls",
+        unit: "rate",
+        place: regionText(scenario, region),
+        demand: sum(arriving, ({ rateRps }) => rateRps) * (largest ?? 1 / shards.length),
+        each: overload.rate,
+        servers: min(shards) ?? 0,
+        region,
+        service: name,
+        isInSets: isInCells(service),
+      };
+    });
   });
 }
 

@@ -1,11 +1,11 @@
 /** The resources of the busiest set, of its queues and rows, and of the gala's bank. */
 
-import { sum } from "d3-array";
-import { isImplied } from "../defaults/implied-components.ts";
+import { max, sum } from "d3-array";
 import { busiestSetShare } from "../failures/sets.ts";
 import { busyCores, type LoadEstimate, ownMessageMs, rateOf } from "../flow/flow.ts";
 import { commitsOf, messagesTo, operationsOf, readsOf, type WorkStep } from "../flow/operations.ts";
 import type { StartRates } from "../flow/rates.ts";
+import { consumersShares } from "../flow/region-shares.ts";
 import { inBusiestSetRps } from "../flow/set-loads.ts";
 import { meanMs } from "../flow/times.ts";
 import { BANK } from "../parts/bank.ts";
@@ -13,6 +13,7 @@ import { type QueueSpec, queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
+import { roundTripMs } from "./calls.ts";
 import { APPLY_RATE, kindOf, PARTITIONS, type Resource } from "./resource.ts";
 
 /** What the gala's request types ask of all sets together [1/s]. */
@@ -27,9 +28,9 @@ function packetWork({ chain, packets, sets }: Scenario, { steps, wonRps }: Start
 }
 
 /** A file that states no sets has one in each region. */
-function placeOfSet(scenario: Scenario): string {
-  if (scenario.sets.count === 1) return "";
-  return isImplied(scenario, ["sets.count"]) ? "one region" : "one set";
+function placeOfSet({ sets, regions }: Scenario): string {
+  if (sets.count === 1) return "";
+  return sets.count === regions.length ? "one region" : "one set";
 }
 
 export function ofSets(scenario: Scenario, flow: LoadEstimate, rates: StartRates): Resource[] {
@@ -97,7 +98,10 @@ export function ofQueues(scenario: Scenario, flow: LoadEstimate, rates: StartRat
     const spec = queuesByName(scenario.queues).get(name) as QueueSpec;
     const messagesIn = (work: readonly WorkStep[]) => messagesTo(name, work);
     const rateRps = spec.isShared ? rateOf(load) : inBusiestSetRps(scenario, flow, rateOf(load), messagesIn);
-    return ofQueue(scenario, name, spec, rateRps, load.loads[0]?.heldMs ?? 0);
+    const wayMs = max(consumersShares(scenario, spec), (share, region) =>
+      share > 0 ? roundTripMs(scenario, region, spec.calls ?? "") : 0,
+    );
+    return ofQueue(scenario, name, spec, rateRps, (load.loads[0]?.heldMs ?? 0) + (wayMs ?? 0));
   });
   const wallet = queuesByName(scenario.queues).get("wallet");
   if (wallet === undefined || hasOnlyCustomRequests(scenario)) return own;

@@ -19,6 +19,8 @@ export interface Resource extends ResourceId, Pick<SheetRow, "component" | "reso
   readonly service?: string;
   readonly instance?: "primary" | "replica";
   readonly queue?: QueueSpec;
+  /** For pools: the key and the size of each. */
+  readonly pool?: { readonly key: string; readonly size: number };
   /** Whether each set has its own. */
   readonly isInSets?: boolean;
 }
@@ -38,6 +40,7 @@ const unrecorded = (family: string, metric: string): PartKind => ({
 });
 export const APPLY_RATE = unrecorded("replicas", "applyRate");
 export const MAX_CONNECTIONS = unrecorded("connections", "maxConnections");
+export const TOKEN_BUCKET = unrecorded("buckets", "rate");
 export const PARTITIONS = unrecorded("queues", "partitions");
 
 /** The amount that a resource has with this number of servers. */

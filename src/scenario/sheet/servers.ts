@@ -1,6 +1,6 @@
 /** The servers of a resource while an autoscaler or an action changes their number. */
-import { max, mean, min, sum } from "d3-array";
-import { valuesByHand } from "../names.ts";
+import { mean, min, sum } from "d3-array";
+import { valueByHandAt } from "../names.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import { settingOfQueue } from "../parts/actions.ts";
 import { serversPerShard } from "../places/service-places.ts";
@@ -17,20 +17,14 @@ export function serversWith(scenario: Scenario, resource: Resource, total: Serve
   return resource.kind.family === "calls" ? sum(shards) : (min(shards) ?? 0);
 }
 
-/** The most servers or consumers that a resource gets. */
-export function mostServersOf(scenario: Scenario, resource: Resource): number {
-  const { service, queue, name, servers } = resource;
-  if (queue !== undefined) return Math.max(servers, ...valuesByHand(scenario, settingOfQueue(name)));
+/** The most servers or consumers that a resource has at its peak. */
+export function mostServersOf(scenario: Scenario, demand: Demand): number {
+  const { service, queue, name, servers, peakMs } = demand;
+  if (queue !== undefined) return valueByHandAt(scenario, settingOfQueue(name), peakMs) ?? servers;
   if (service === undefined) return servers;
   const { scaling } = scenario.services?.[service] ?? {};
-  const totals = [
-    ...valuesByHand(scenario, `services.${service}.servers`),
-    ...(scaling ? [scaling.max] : []),
-  ];
-  return Math.max(
-    servers,
-    max(totals, (total) => serversWith(scenario, resource, total as ServerCounts)) ?? 0,
-  );
+  const total = scaling?.max ?? valueByHandAt(scenario, `services.${service}.servers`, peakMs);
+  return total === undefined ? servers : serversWith(scenario, demand, total as ServerCounts);
 }
 
 /** An autoscaler ignores a smaller deviation from its target. Kubernetes at most doubles the servers, or raises them to 4. */

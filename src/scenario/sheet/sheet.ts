@@ -1,6 +1,6 @@
 /** The sizing sheet: what each component needs and has, by arithmetic. */
 
-import { greatest, groups, max, sort } from "d3-array";
+import { greatest, groups, max, sort, sum } from "d3-array";
 import type { Sheet, SheetRow } from "../../result/capacity/sheet.ts";
 import type { Span } from "../../result/span.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
@@ -9,14 +9,13 @@ import { DESCRIBED_BY, isImplied } from "../defaults/implied-components.ts";
 import { requestsInBusiestSecond } from "../flow/rates.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import type { Fault, Scenario } from "../scenario.ts";
-import { needsSets } from "../services/work.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { type Demand, degraded, demandsOf } from "./demands.ts";
 import { type Disturbance, disturbanceOf } from "./during-faults.ts";
 import { capacityOf, keyOf, type Resource } from "./resource.ts";
 import { resourcesAt } from "./resources.ts";
 import { mostServersOf } from "./servers.ts";
-import { trafficIn } from "./traffic.ts";
+import { type Traffic, trafficIn } from "./traffic.ts";
 
 /** The demand is calculated again at this multiple of the load, to see how it grows. Less growth than the minimum counts as none. */
 const MORE_LOAD = 1.1;
@@ -27,7 +26,7 @@ export const rowNameOf = ({ component, resource }: Pick<SheetRow, "component" | 
   `${component}, ${resource}`;
 
 /** Whether the real demand may be far lower: closed clients send less while responses are slow, and requests end early once a stock is sold out. */
-export const isUpperBound = ({ traffic, items = {} }: Scenario): boolean =>
+const isUpperBound = ({ traffic, items = {} }: Scenario): boolean =>
   curvesOf(traffic).some(([, { closed }]) => closed !== undefined) ||
   Object.values(items).some(({ stock }) => stock !== undefined);
 
@@ -47,11 +46,19 @@ export function sheetOf(scenario: Scenario, period: Span, growth: number): Sheet
     .filter(({ needs, afterLoss }) => needs > 0 || afterLoss);
   return withoutUndefined<Sheet>({
     growth: roundFigure(growth, "factor"),
-    perSecond: roundFigure(requestsInBusiestSecond(scenario), "rate"),
+    perSecond: roundFigure(Math.min(requestsInBusiestSecond(scenario), highestRps(traffic)), "rate"),
     isUpperBound: isUpperBound(scenario) || undefined,
-    losesSets: (variants.losses.length > 0 && losesSets(scenario)) || undefined,
+    losesSets: losesSets(scenario, variants) || undefined,
     rows: sort(rows, ({ utilisation }) => -utilisation),
   });
+}
+
+/** The requests of all types in the busiest step. */
+function highestRps({ startsMs, shapes }: Traffic): number {
+  const totals = shapes.map(({ rates }) => sum([...rates.requests.values(), ...Object.values(rates.steps)]));
+  return (
+    max(startsMs, (_, step) => sum(shapes, ({ shares }, i) => (totals[i] ?? 0) * (shares[step] ?? 0))) ?? 0
+  );
 }
 
 interface Variants {
@@ -68,8 +75,10 @@ function lossesOf(scenario: Scenario): Fault[] {
     : campuses.map((idc) => ({ kind: "loseIdc", idc, at: 0 }) as Fault);
 }
 
-const losesSets = (scenario: Scenario): boolean =>
-  needsSets(scenario) && scenario.sets.elsewhere === NO_LIMIT;
+const losesSets = ({ sets }: Scenario, { losses, heavier }: Variants): boolean =>
+  losses.length > 0 &&
+  sets.elsewhere === NO_LIMIT &&
+  heavier.values().some(({ isInSets, demand }) => isInSets && demand > 0);
 
 function rowOf(scenario: Scenario, places: readonly Demand[], variants: Variants, growth: number): SheetRow {
   const capacityIn = (place: Demand) => capacityOf(place, mostServersOf(scenario, place));

@@ -86,7 +86,11 @@ test("Sets share the demand, and the sheet says if they go down with their data 
     "web, cores": { needs: 3, has: 6 },
     "database, commits": { needs: 100, has: 300 },
   });
-  expect([sheet.losesSets, sheetWith(...IN_SETS, "sets.elsewhere=10s").losesSets]).toEqual([true, undefined]);
+  expect([
+    sheet.losesSets,
+    sheetWith(...IN_SETS, "sets.elsewhere=10s").losesSets,
+    sheetWith("queues.mails.in=[a, b]").losesSets,
+  ]).toEqual([true, undefined, undefined]);
 });
 
 test("A hot row is busy for its share of the writes, and a carrier for its share of the bytes.", () => {
@@ -119,4 +123,64 @@ test("An autoscaled service has the cores of its maximum.", () => {
       isAtMaximum: true,
     },
   );
+});
+
+test("Requests that the access servers refuse need nothing behind them.", () => {
+  expect(byName(sheetWith("requests.page.admit=10%"))["web, cores"]?.needs).toBeCloseTo(0.1 * 6);
+});
+
+test("A token bucket has a row with the calls that it is offered.", () => {
+  const rows = byName(sheetWith("services.web.overload={kind: tokenBucket, rate: 20/s, burst: 1}"));
+  expect(rows["token bucket of web, calls"]).toMatchObject({ needs: 200, has: 6 * 20 });
+});
+
+const LATE_PEAK = "traffic.page.background=[{rate: 100/s}, {from: 20s, rate: 100/s}]";
+
+test.each([
+  ["{at: 5s, set: services.web.servers, to: 2}", "web, cores", 4],
+  ["{at: 5s, for: 5s, set: services.web.servers, to: 20}", "web, cores", 12],
+  ["{at: 5s, set: services.web.calls.db.pool, to: 2}", "pools from web to db, connections", 12],
+  ["{at: 5s, set: queues.mails.consumers, to: 5}", "queue mails, consumers", 5],
+])("A component has what an action has left it at the peak: %s", (action, name, has) => {
+  expect(byName(sheetWith(LATE_PEAK, `actions=[${action}]`))[name]?.has).toBe(has);
+});
+
+const WITH_WORKER = [
+  "services.worker={servers: 2, cores: 4, threads: 50, does: [logic: 20ms]}",
+  "queues.mails={consumers: 1, calls: worker}",
+];
+
+test("Consumers call a service as fast as the most of them can.", () => {
+  const needs = (...more: string[]) => byName(sheetWith(...WITH_WORKER, ...more))["worker, cores"]?.needs;
+  expect([needs(), needs("actions=[{at: 2s, set: queues.mails.consumers, to: 8}]")]).toEqual([1, 4]);
+});
+
+test("Messages and the calls of consumers take bandwidth and time on a line.", () => {
+  const sheet = sheetWith(
+    "regions=[{id: us, users: 75%, campuses: [a, b]}, {id: eu, users: 25%, campuses: [c]}]",
+    "lines=[{id: atl, between: [us, eu], bandwidth: 100Mbps, delay: 40ms}]",
+    "bytes.service=1kB",
+    "services.web={servers: 6, threads: 50, does: [publish: mails]}",
+    "services.worker={servers: {eu: 2}, threads: 50, does: [logic: 20ms]}",
+    "queues.mails={in: [a], consumers: 40, calls: worker, bytes: 5kB}",
+  );
+  expect(byName(sheet)).toMatchObject({
+    "line atl, bandwidth": { place: "to us", needs: 8 * (50 * 5000 + 200 * 1000) },
+    "queue mails, consumers": { needs: 200 * (0.02 + 0.08) },
+  });
+});
+
+test("The pools to the largest shard have its calls.", () => {
+  const rows = byName(
+    sheetWith(
+      "services.web={servers: 3, threads: 50, does: [call: store], calls: {store: {pool: 4, whenFull: wait}}}",
+      "services.store={servers: 4, shards: 2, largest: 80%, threads: 50, does: [wait: 50ms]}",
+    ),
+  );
+  expect(rows["pools from web to store, connections"]).toMatchObject({ needs: 0.8 * 200 * 0.05, has: 3 * 4 });
+});
+
+test("A sheet is about the busiest second of its period.", () => {
+  const sheet = sheetWith("traffic.page.background=[{rate: 200/s}, {from: 60s, to: 90s, rate: 400/s}]");
+  expect([sheet.perSecond, byName(sheet)["web, cores"]?.needs]).toEqual([200, 6]);
 });

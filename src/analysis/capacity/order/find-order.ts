@@ -17,7 +17,7 @@ import { roundedUp } from "./enlarged.ts";
 import { fewestServers } from "./give-back.ts";
 import { areEqual, countIn, type Layout, TODAY, withCounts } from "./layout.ts";
 import { searchOtherOptions } from "./other-options.ts";
-import { hasRun, type Outcome } from "./outcome.ts";
+import type { Outcome } from "./outcome.ts";
 import { plannedDemand } from "./planned-demand.ts";
 import { PlanProgress } from "./progress.ts";
 import { isFound, lacksOnlyCluster, type Purchase, type Purchases } from "./purchases.ts";
@@ -94,7 +94,7 @@ export async function findOrder(
     next: chosen ? nextBottleneck(chosen.outcome, recommendedSizes) : null,
     withoutFaults: recommendation.withoutFaults,
     undecidable: undecidableBudgets.length > 0 ? undecidableBudgets : undefined,
-    fewerServers: today.isEnough && hasRun(today) ? [...fewestServers(purchases, today)] : undefined,
+    fewerServers: today.isEnough ? [...fewestServers(purchases, today)] : undefined,
     runs: 0,
   });
 }

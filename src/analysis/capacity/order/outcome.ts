@@ -13,15 +13,6 @@ import type { Judgement } from "../../experiment/judge.ts";
 import type { FailureCase } from "../failure-cases.ts";
 import { resourceId } from "../parts-full.ts";
 
-/** The result of a case, from runs or by arithmetic. */
-export interface Finding {
-  readonly caseResult: CaseResult;
-  /** Whether larger sizes are of no use: the budgets are met, or no size could prove it. */
-  readonly isEnough: boolean;
-  /** Required goals that a failure leaves without a verdict. */
-  readonly unjudged: readonly string[];
-}
-
 /** The components in a run. */
 interface Parts {
   readonly rooms: readonly Headroom[];
@@ -30,7 +21,12 @@ interface Parts {
 }
 
 /** The result of a case, with the runs behind it. */
-export interface Outcome extends Finding, Parts, Pick<Judgement, "runs"> {
+export interface Outcome extends Parts, Pick<Judgement, "runs"> {
+  readonly caseResult: CaseResult;
+  /** Whether larger sizes are of no use: the budgets are met, or no size could prove it. */
+  readonly isEnough: boolean;
+  /** Required goals that a failure leaves without a verdict. */
+  readonly unjudged: readonly string[];
   readonly scenario: Scenario;
   /** That of the first seed. */
   readonly result: Result;
@@ -41,8 +37,6 @@ export interface Outcome extends Finding, Parts, Pick<Judgement, "runs"> {
   /** If it is the worst of several failures: the outcome of each. */
   readonly byFailure?: readonly { readonly failure: FailureCase; readonly outcome: Outcome }[];
 }
-
-export const hasRun = (finding: Finding): finding is Outcome => "result" in finding;
 
 const BEST_FIRST: readonly CaseResult["verdict"][] = ["met", "undecided", "overloaded", "missed"];
 

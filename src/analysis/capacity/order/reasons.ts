@@ -38,7 +38,7 @@ export function explainedItems(
     (size.places && !layouts.isFollowed(size) ? size : size.key);
   const purchases = groups(owned, ([size]) => leaderOf(size)).map(([, together]) => ({
     items: together.map((entry) => owned.indexOf(entry)),
-    ...reasonsOf([...new Set(together.map(([size]) => size))], purchase),
+    ...reasonsOf(layouts, [...new Set(together.map(([size]) => size))], purchase),
   }));
   const items = owned.map(([size, item]): OrderItem => {
     if (!isScalingMinimum(item)) return item;
@@ -47,7 +47,10 @@ export function explainedItems(
   return { items, purchases };
 }
 
-function reasonsOf(sizes: readonly Size[], { layout, estimate, misses }: Explained) {
+function reasonsOf(layouts: Layouts, sizes: readonly Size[], { layout, estimate, misses }: Explained) {
+  const onlyForSets = layouts.withRoom(withCounts(layout, sizes, ({ today }) => today));
+  if (sizes.every((size) => size.inSets && countIn(onlyForSets, size) >= countIn(layout, size)))
+    return { follows: "sets" as const };
   // The maximum of a scaling rule explains more than its minimum.
   const need = sizes.flatMap((size) => needOf(size, layout, estimate) ?? []).at(-1);
   const smaller = misses.filter((miss) =>

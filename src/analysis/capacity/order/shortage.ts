@@ -1,5 +1,4 @@
 /** What arithmetic says about a size that is too small. */
-import { shortageText } from "../../../findings/capacity/shortage-words.ts";
 import { isScalingMinimum, type Shortage } from "../../../result/capacity/order.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { withoutUndefined } from "../../../result/without-undefined.ts";
@@ -26,5 +25,3 @@ export function shortageOf({ size, demand, situation, column }: Need): Shortage 
     isAtMinimum: isAtMinimum || undefined,
   });
 }
-
-export const overloadText = (need: Need): string => `by arithmetic, ${shortageText(shortageOf(need))}`;

@@ -25,7 +25,7 @@ export interface Size extends Required<SizeWords> {
   readonly scales?: string;
   /** For the limit of a scaling rule: words for the servers with which the service starts, which rise with the minimum. */
   readonly wordsAtStart?: SizeWords;
-  /** For the servers that an action sets: the key of those before it, which they must not be fewer than. */
+  /** For a size that an action sets: the key of the size before it. */
   readonly follows?: string;
   /** For partitions: the key of the consumers, with which they grow. */
   readonly growsWith?: string;
@@ -55,6 +55,6 @@ export function sizeOfLever(lever: SizeParameter): Size {
 export const isOfService = (name: string, resource: ResourceId): boolean =>
   resource.kind.family === "services" && resource.name === name;
 
-export const isPool = ({ key }: Size): boolean => key.endsWith(".pool");
+export const isPool = ({ key, follows = key }: Size): boolean => follows.endsWith(".pool");
 
 export const SET_COUNT = "sets.count";

@@ -13,6 +13,7 @@ import type { ResourceLoad } from "../../../scenario/parameters/carrier-links.ts
 import { extraCost, type SizeParameter, sizeParametersAt } from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
 import { settingOfQueue } from "../../../scenario/parts/actions.ts";
+import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { accessServersByRegion, clustersOfCampus } from "../../../scenario/places/campus-weights.ts";
 import { regionOfServers } from "../../../scenario/places/new-servers.ts";
 import { namedCampuses, serversPerShard } from "../../../scenario/places/service-places.ts";
@@ -21,6 +22,7 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
 import { PARTITIONS } from "../../../scenario/sheet/resource.ts";
+import { NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { peakOf } from "../../experiment/peaks.ts";
 import { serversOfLabel } from "../findings.ts";
 import { hasOneThread, limitsOf, shardsOf } from "./limits.ts";
@@ -64,7 +66,9 @@ export function sizesAt(scenario: Scenario, loads: readonly ResourceLoad[]): Siz
     ...of("queues").flatMap((lever) => sizesOfQueue(scenario, lever)),
     ...of("lines").map(sizeOfLever),
     ...of("carriers").map(sizeOfLever),
-    ...of("calls").map(sizeOfLever),
+    ...of("calls")
+      .map(sizeOfLever)
+      .flatMap((size) => [size, ...setByHand(scenario, size)]),
     ...limitsOf(scenario, levers),
   ].filter(({ key, today }) => today > 0 && !isUndescribed(scenario, key));
 }
@@ -73,13 +77,16 @@ export function sizesAt(scenario: Scenario, loads: readonly ResourceLoad[]): Siz
 function sizesOfQueue(scenario: Scenario, lever: SizeParameter): Size[] {
   if (!lever.kinds.some(({ mayLag }) => mayLag)) return [];
   const consumers = settingOfQueue(lever.name ?? "");
-  if (lever.key !== consumers)
-    return [{ ...sizeOfLever(lever), growsWith: consumers, relieves: () => false }];
   const size: Size = {
     ...sizeOfLever(lever),
     relieves: ({ kind, name }) =>
       kind.family === "queues" && kind !== PARTITIONS && memberName(name) === lever.name,
   };
+  if (lever.key !== consumers) {
+    // More partitions alone help only if they keep consumers idle.
+    const hasIdle = Boolean(queuesByName(scenario.queues).get(lever.name ?? "")?.spareConsumers);
+    return [{ ...size, growsWith: consumers, ...(!hasIdle && { relieves: () => false }) }];
+  }
   return [size, ...setByHand(scenario, size)];
 }
 
@@ -95,14 +102,14 @@ function sizesOfSets(scenario: Scenario, levers: readonly SizeParameter[]): Size
   );
 }
 
-/** What the last action before the end of the peak sets a size to. That action would take away any other servers or consumers that a plan buys. */
+/** What the last action in force during the peak sets a size to. That action would undo any other purchase of that size. */
 function setByHand(scenario: Scenario, size: Pick<Size, "key" | "what" | "one" | "relieves">): Size[] {
   const { actions, run } = scenario;
   const setting = activeActions(scenario).filter(({ set }) => set === size.key);
   if (setting.length === 0) return [];
-  const { toMs } = peakOf(scenario, { fromMs: run.begin, toMs: run.to });
+  const { fromMs, toMs } = peakOf(scenario, { fromMs: run.begin, toMs: run.to });
   const action = greatest(
-    setting.filter(({ at }) => at < toMs),
+    setting.filter(({ at, for: lastsMs = NO_LIMIT }) => at < toMs && at + lastsMs > fromMs),
     ({ at }) => at,
   );
   if (action === undefined) return [];

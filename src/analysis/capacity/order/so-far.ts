@@ -86,8 +86,7 @@ export class SoFar {
     );
   }
 
-  /** @param isOptional whether today's system is enough, so that more capacity may turn out to be only an offer */
-  async tellChecked(purchase: Purchase, isOptional: boolean): Promise<void> {
+  async tellChecked(purchase: Purchase): Promise<void> {
     const { simulator, arithmetic, isWithoutFaults } = this.known;
     const { layouts } = arithmetic;
     const { purpose, layout, outcome } = purchase;
@@ -97,17 +96,17 @@ export class SoFar {
     this.progress.tell(({ sheet }) => ({
       purchase: {
         ...this.optionOf(purchase),
-        checked: { purpose, gate, isRecommended: isRecommended && !isOptional },
+        checked: { purpose, gate, isRecommended },
       },
       sheet: sheet && withMeasured(sheet, outcome.scenario, outcome.result),
     }));
     const clauses = [
-      `the ${isRecommended && !isOptional ? "recommended" : "checked"} option ${this.needsText(layout)}`,
+      `the ${isRecommended ? "recommended" : "checked"} option ${this.needsText(layout)}`,
       `its budgets are ${caseResult.verdict} at the planned traffic${isWithoutFaults ? ", but only without the file's faults" : ""}`,
       ...(gate?.open.length ? ["it does not pass the failure gate"] : []),
     ];
     this.tellFinding(clauses.join("; "), true);
-    if (!isOptional) await simulator.trials.options.onChecked?.(layouts.overridesOf(layout), isRecommended);
+    await simulator.trials.options.onChecked?.(layouts.overridesOf(layout), isRecommended);
   }
 
   private tellFinding(text: string, isFinal: boolean): void {

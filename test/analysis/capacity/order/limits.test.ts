@@ -145,3 +145,40 @@ test("A higher minimum of an autoscaler has to be in place before the traffic ri
   const { neededBy } = best?.items.find(({ key }) => key.endsWith(".min")) ?? {};
   expect(neededBy).toMatch(/^20:0(1:5\d|2(:00)?)$/);
 });
+
+test("A pool that an action sets is bought in that action.", async () => {
+  const { sets, planned } = await planOf(
+    "services.web.does=[logic: 1ms, call: store]",
+    "services.web.calls={store: {pool: 1, whenFull: wait, timeout: 2s}}",
+    "services.store={servers: 1, threads: 100, does: [wait: 200ms]}",
+    "actions=[{at: 1s, set: services.web.calls.store.pool, to: 2}]",
+  );
+  expect([sets, planned?.verdict]).toEqual([
+    expect.arrayContaining([expect.stringMatching(/^actions/)]),
+    "met",
+  ]);
+});
+
+test("If partitions keep consumers idle, only partitions are bought.", async () => {
+  const { sets } = await planOf(
+    "services.web.does=[logic: 1ms, publish: mails]",
+    "queues={mails: {partitions: 2, consumers: 8, serviceTime: 100ms}}",
+    "budgets=[{id: sent, figure: queueAge, queue: mails, max: 3s}]",
+  );
+  expect(sets).toEqual([expect.stringMatching(/^queues.mails.partitions=[5-8]$/)]);
+});
+
+test("A purchase is not conditional on a limit if it misses the gate with any limit.", async () => {
+  const { order } = await planOf(
+    "run={to: 20s, drain: 10s, scale: 1/1}",
+    "traffic.page.background=[{rate: 6/s}]",
+    "services.web={servers: 2, threads: 4, does: [logic: 1ms, call: bank]}",
+    "partners={bank: {serviceTime: 200ms, limit: 22/s, burst: 100, whenFull: refuse}}",
+    "failures={survive: [partner/bank/down]}",
+  );
+  expect([order.limits?.length, order.isConditional, order.gate?.open]).toEqual([
+    1,
+    undefined,
+    ["partner/bank/down"],
+  ]);
+});

@@ -55,8 +55,6 @@ const SAFE: Level = { utilisationMax: 0.92, isSafe: true };
 /** After a failure, a backlog has to drain. */
 const SAFE_AFTER_FAILURE: Level = { utilisationMax: 0.85, isSafe: true };
 const SATURATED: Level = { utilisationMax: 1, isSafe: false };
-/** A smaller overload may be an error of the arithmetic, or pass within the budgets. */
-const OVERLOADED: Level = { utilisationMax: 1.1, isSafe: false };
 /** A plan asks for no higher limit while it uses less than this share of the limit. */
 const LIMIT_REACHED = 0.95;
 /** Chance triggers a degradation rule below its threshold. */
@@ -135,16 +133,6 @@ export class Arithmetic {
   /** The count at which a size is just saturated, beside the other sizes of a layout. The file's faults do not count. */
   saturatingCount(size: Size, layout: Layout, aim: Aim): number {
     return mostOf(this.needsOf(size, layout, aim, SATURATED))?.count ?? 0;
-  }
-
-  /** The sizes of a layout that are clearly too small. A queue may lag, and more servers follow a minimum, so these never are. */
-  overloadsOf(layout: Layout, aim: Aim): Need[] {
-    const { layouts } = this;
-    const complete = layouts.completed(layout);
-    return layouts.sizes
-      .filter((size) => !size.isLimit && !layouts.isFollowed(size))
-      .flatMap((size) => this.needsOf(size, layout, aim, OVERLOADED))
-      .filter(({ size, count, demand }) => demand.queue === undefined && count > countIn(complete, size));
   }
 
   /** The failure of an aim that needs the most of a size. */

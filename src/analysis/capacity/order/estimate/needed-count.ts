@@ -15,7 +15,7 @@ import {
   workingConsumers,
 } from "../../../../scenario/sheet/resource.ts";
 import { mostServersOf, scaledServers, serversWith } from "../../../../scenario/sheet/servers.ts";
-import type { Count } from "../../../../scenario/units/unit.ts";
+import { type Count, NO_LIMIT } from "../../../../scenario/units/unit.ts";
 import { PART_WINDOW_MS } from "../../../../scenario/windows.ts";
 import { countIn, type Layout, type Layouts } from "../layout.ts";
 import { isPool, SET_COUNT, type Size } from "../size.ts";
@@ -96,16 +96,18 @@ function leastCount(isEnough: (count: number) => boolean, countMax = COUNT_MAX):
   return high;
 }
 
-/** The demand until an action takes over from a size. Unless the level is safe, a peak of a few seconds may wait. */
+/** The demand while no action has taken over from a size. Unless the level is safe, a peak of a few seconds may wait. */
 function countedDemand({ layouts, size, situation, demand, level }: Question): Demand {
   const { scenario, traffic } = situation;
   const later = layouts.sizes.find(({ follows }) => follows === size.key);
   const action = later && scenario.actions[Number(later.key.split(".")[1])];
-  const untilMs = action && action.at + (scenario.services?.[demand.name]?.start.takes ?? 0);
+  const takesMs = scenario.services?.[demand.name]?.start.takes ?? 0;
+  const isByHand = (atMs: number) =>
+    action !== undefined && atMs >= action.at + takesMs && atMs < action.at + (action.for ?? NO_LIMIT);
   const series =
-    untilMs === undefined
+    action === undefined
       ? demand.series
-      : demand.series.map((amount, step) => ((traffic.startsMs[step] ?? 0) < untilMs ? amount : 0));
+      : demand.series.map((amount, step) => (isByHand(traffic.startsMs[step] ?? 0) ? 0 : amount));
   if (level.isSafe) return series === demand.series ? demand : withSeries(demand, series);
   const steps = Math.min(series.length, Math.ceil(PART_WINDOW_MS / traffic.stepMs));
   const means = series.slice(steps - 1).map((_, first) => mean(series.slice(first, first + steps)) ?? 0);
@@ -195,7 +197,7 @@ function neededConsumers({ situation, demand, level }: Question): number {
   });
 }
 
-function neededPool({ layout, size, situation, demand, level }: Question): number {
+function neededPool({ situation, demand, level }: Question): number {
   const { scenario, lostOf } = situation;
   const { scaling } = scenario.services?.[demand.service ?? ""] ?? {};
   // By the peak, an autoscaler has added servers.
@@ -204,7 +206,7 @@ function neededPool({ layout, size, situation, demand, level }: Question): numbe
     : mostServersOf(scenario, demand);
   const servers = all - lostOf(demand, Math.round(all));
   if (servers <= 0) return 0;
-  const used = (countIn(layout, size) * demand.peak) / capacityOf(demand, servers);
+  const used = ((demand.pool?.size ?? 0) * demand.peak) / capacityOf(demand, servers);
   return level.isSafe ? likelyMaximum(used) : used / level.utilisationMax;
 }
 
