@@ -82,6 +82,7 @@ const SLOW = [
   "analysis/capacity/order/cluster",
   "analysis/capacity/order/confirm",
   "analysis/capacity/order/hidden-overload",
+  "analysis/capacity/order/limits",
   "analysis/capacity/order/order",
   "analysis/capacity/order/printed-rows",
   "analysis/capacity/order/purchases",

@@ -53,7 +53,7 @@ export function curvesOf(result: CapacityResult): Curves {
 /** The points of the search for the limit, and the plan's run of today's system, if it is comparable and at a new load. */
 function todaysPoints(result: CapacityResult, today: Option | undefined): Point[] {
   const { order, system } = result;
-  const points = testedPoints(result);
+  const points = result.status === "not searched" ? [] : testedPoints(result);
   const hasSameFaults = (order?.withoutFaults === undefined) === (system?.withoutFaults === undefined);
   const plannedPoint = today && pointOfOption(result, today);
   if (plannedPoint && hasSameFaults && !pointAt(points, plannedPoint.number)) points.push(plannedPoint);

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { partsBehind } from "../../../../src/analysis/capacity/order/behind-miss.ts";
 import { CaseSimulator, PLANNED } from "../../../../src/analysis/capacity/order/cases.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import { windowOf } from "../../../../src/analysis/search/base-run.ts";
@@ -27,6 +28,18 @@ function simulatorOf(text: string): CaseSimulator {
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
   return new CaseSimulator(trials, "hongbao capacity shop.yaml");
 }
+
+test("A trial ends once it has missed a budget for certain, and names only that budget.", async () => {
+  const simulator = simulatorOf(SHOP);
+  const trial = { ...PLANNED, until: [{ goal: "up", steps: ["buy"], unanswered: 135 }] };
+
+  const ended = await simulator.outcome([], trial, "run");
+  const whole = await simulator.outcome([], PLANNED, "run");
+  expect(ended).toMatchObject({ isEnough: false, caseResult: { verdict: "missed", goals: ["up"] } });
+  expect(partsBehind(ended).map(({ load }) => load.name)).toContain("shop");
+  expect(ended.result.events).toBeLessThan(whole.result.events / 2);
+  expect((await simulator.outcome(["services.shop.servers=2"], trial, "run")).isEnough).toBe(true);
+});
 
 test("No larger purchase is tried for a budget that is undecided only because the file omits a key.", async () => {
   const text = `
