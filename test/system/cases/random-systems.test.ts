@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { wrongAbout } from "./random-systems.ts";
 
 /** `test/study/cells.study.ts` tries more systems, and the gallery. */
-const SYSTEMS = 100;
+const SYSTEMS = 30;
 /** The search for fixes takes most of the time, so only one system in this many has one. */
 const CURED = 34;
 

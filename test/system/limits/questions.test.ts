@@ -11,7 +11,7 @@ import { questioned } from "../cases/ask.ts";
 import { ASKED, systemWithReferences, withReadBack } from "./every-question.ts";
 
 /** `test/study/every-question.study.ts` tries more systems, and all questions on each. */
-test.each(["claims/0", "claims/1", "claims/2", "claims/3", "claims/4", "claims/5"])(
+test.each(["claims/0", "claims/2", "claims/5"])(
   "No limit of the random system %s is refuted.",
   async (seed) => {
     const { ask, refuted } = await withReadBack(systemWithReferences(seed));

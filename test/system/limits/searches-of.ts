@@ -30,9 +30,10 @@ export function changesFor(seed: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => CHANGES[(first + 4 * i) % CHANGES.length] as string);
 }
 
-/** A summary of `capacity` without its tables, its empty lines and the labels of its facts. Notes keep their label, and the row "Missed" its value. */
+/** A summary of `capacity` without its sheet and tables, its empty lines and the labels of its facts. Notes keep their label, and the row "Missed" its value. */
 function sentenceLines(stdout: string): string {
-  const blocks = stdout.split("\n\n").flatMap((block) => {
+  const afterSheet = stdout.replace(/^Sizing sheet.*?\n\n.*?\n\n/s, "");
+  const blocks = afterSheet.split("\n\n").flatMap((block) => {
     if (!/^(?:BUDGETS|OPTION) /.test(block)) return block;
     const [, unit, value] = /^BUDGETS +(\S+).*?\nMissed +(\S+(?: \S+)?) {2}/s.exec(block) ?? [];
     return value === undefined ? [] : `Missed: ${value}${unit === "value" ? "" : ` ${unit}`}`;

@@ -31,7 +31,7 @@ function simulatorOf(text: string): CaseSimulator {
 
 test("A trial ends once it has missed a budget for certain, and names only that budget.", async () => {
   const simulator = simulatorOf(SHOP);
-  const trial = { ...PLANNED, until: [{ goal: "up", steps: ["buy"], unanswered: 135 }] };
+  const trial = { ...PLANNED, until: [{ goal: "up", steps: ["buy"], unanswered: 900 }] };
 
   const ended = await simulator.outcome([], trial, "run");
   const whole = await simulator.outcome([], PLANNED, "run");
