@@ -24,8 +24,8 @@ import {
 import { buildIn, THIS_BUILD } from "./random-scales/runs.ts";
 import { systemOf } from "./random-scales/system.ts";
 
-const { HONGBAO_SYSTEMS = "5000-5099,15000-15099", HONGBAO_BUILD, HONGBAO_FILES } = process.env;
-const SHARE_MAX = { unscaled: 0.15, optimistic: 0.03, pessimistic: 0.1, wrong: 0.002, exactRuns: 0.5 };
+const { HONGBAO_SYSTEMS = "31000-31199", HONGBAO_BUILD, HONGBAO_FILES } = process.env;
+const SHARE_MAX = { unscaled: 0.05, optimistic: 0.03, pessimistic: 0.1, wrong: 0.002, exactRuns: 0.5 };
 
 const systems = HONGBAO_SYSTEMS.split(",")
   .flatMap((span) => {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
+import { PlanProgress } from "../../../../src/analysis/capacity/order/progress.ts";
 import { recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import type { Executor } from "../../../../src/analysis/execute/executor.ts";
 import type { Task } from "../../../../src/analysis/execute/task.ts";
@@ -44,7 +45,10 @@ async function planOf(
     told = plan;
   };
   const trials = new Trials({ ...setup, window: { k }, isScaleOpen }, { ...options, executor, onSoFar });
-  const recommendation = await recommend(trials, 1, COMMAND);
+  const progress = new PlanProgress(trials.options);
+  const recommendation = await progress.stage("recommendation", () =>
+    recommend(trials, 1, COMMAND, progress),
+  );
   return { recommendation, runs, order: () => findOrder(recommendation, 1, FULL) };
 }
 
@@ -66,7 +70,7 @@ test("A purchase is shown first, and then checked at the scale of its printed ch
   const planned = recommendation.chosen?.outcome.caseResult;
   expect(planned).toMatchObject({ verdict: "met", k: 1 });
   expect(planned?.command).not.toContain("--scale");
-  const { items, checked } = runs.findLast(({ k }) => k === 1)?.told?.purchase ?? {};
+  const { items, checked } = runs.find(({ k, told }) => k === 1 && told?.purchase)?.told?.purchase ?? {};
   expect([items?.length, checked]).toEqual([1, undefined]);
 });
 

@@ -1,13 +1,10 @@
 import { expect, test } from "vitest";
-import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
-import { recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
-import { caseResultOf, orderSchema } from "../../../../src/result/capacity/order.ts";
-import { shopTrials } from "./order-of.ts";
+import { caseResultOf } from "../../../../src/result/capacity/order.ts";
+import { shortOrderOf } from "./order-of.ts";
 
 /** The plan for three times the traffic of the shop, without the other options. */
 async function planOf(...overrides: string[]) {
-  const found = await recommend(shopTrials(overrides, ["traffic.load=3"]), 3, "hongbao capacity shop.yaml");
-  const order = orderSchema.parse(await findOrder(found, 3, { hasAllOptions: false, hasRedesign: false }));
+  const order = await shortOrderOf(...overrides);
   const best = order.choices.find(({ purchases }) => purchases !== undefined);
   return { order, best, sets: best?.sets, planned: caseResultOf(best, "planned") };
 }

@@ -1,4 +1,4 @@
-import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
+import { type Extent, findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
 import { recommend } from "../../../../src/analysis/capacity/order/recommend.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import type { Window } from "../../../../src/analysis/execute/task.ts";
@@ -37,13 +37,19 @@ export const shopTrials = (overrides: readonly string[], flags: readonly string[
 /** A plan with `--full`. */
 export const FULL = { hasAllOptions: true, hasRedesign: true };
 
-/** The order for three times the traffic of the shop with these overrides. */
-export async function orderOf(...overrides: string[]): Promise<Order> {
+async function orderWith(extent: Extent, overrides: readonly string[]): Promise<Order> {
   const trials = shopTrials(overrides, ["traffic.load=3"]);
   return orderSchema.parse(
-    await findOrder(await recommend(trials, 3, "hongbao capacity shop.yaml"), 3, FULL),
+    await findOrder(await recommend(trials, 3, "hongbao capacity shop.yaml"), 3, extent),
   );
 }
+
+/** The order for three times the traffic of the shop with these overrides. */
+export const orderOf = (...overrides: string[]): Promise<Order> => orderWith(FULL, overrides);
+
+/** The same without the other options. */
+export const shortOrderOf = (...overrides: string[]): Promise<Order> =>
+  orderWith({ hasAllOptions: false, hasRedesign: false }, overrides);
 
 export const choiceFor = ({ choices }: Order, purpose: Purpose) =>
   choices.find(({ purposes }) => purposes.includes(purpose));
