@@ -10,6 +10,7 @@ import { factsOfAnswer, factsOfRun } from "./facts.ts";
 import { matches } from "./match.ts";
 import { QUICK } from "./quick.ts";
 import { wrongCells } from "./reruns.ts";
+import { SLOW } from "./slow.ts";
 
 /** The names of all cases: "fixes/pools/bulkhead". */
 export const CASES = readdirSync(new URL(".", import.meta.url), { recursive: true, encoding: "utf8" })
@@ -20,7 +21,7 @@ export const CASES = readdirSync(new URL(".", import.meta.url), { recursive: tru
 const SHARES = 4;
 
 export const longShare = (share: number): string[] =>
-  CASES.filter((name, i) => i % SHARES === share - 1 && !QUICK.includes(name));
+  CASES.filter((name, i) => i % SHARES === share - 1 && !QUICK.includes(name) && !SLOW.includes(name));
 
 /** All other members are patterns for facts. */
 const expectationSchema = z.looseObject({
