@@ -12,7 +12,7 @@ import { load, SMALL } from "../small.ts";
  */
 const NOT_LIFTED = {
   "describes the file, the experiment or the load, not the system": `
-    kind description defaults run.** lab.** faults[].** actions[].** switches[].** budgets[].** failures.** costs.** plan.** reserve.** words.**
+    kind description defaults run.** lab.** faults[].** actions[].** switches[].** budgets[].** failures.** costs.** services.*.price plan.** reserve.** words.**
     metrics.** published.** traffic.** population.** packets.** regions carriers.mix.* carriers.entries client.again.* client.later.*
     bytes.shake.* bytes.prepush bytes.static requests.*.core requests.*.then[].* queues.allowedLag queues.*.allowedLag`,
   "limits and delays nothing": `
