@@ -7,7 +7,7 @@ import { architectureOf } from "../../scenario/by-kind.ts";
 import type { SearchRuns, SearchSpace } from "../search/limit/tested.ts";
 import { overridesOf } from "../search/overrides.ts";
 import { hasGate } from "../whole-check/terms.ts";
-import { notPassedIn, printedCheck } from "./printed-check.ts";
+import { openInGate, printedCheck } from "./printed-check.ts";
 import type { SearchContext } from "./trying.ts";
 
 /** Lets a search exclude the values at which a queue keeps growing, and, if it requires the gate, those that do not pass it. */
@@ -55,12 +55,7 @@ async function gateExclusion(context: SearchContext, overrides: Overrides): Prom
   const trials = context.trialsAsWritten ?? context.trials;
   const scenario = trials.scenarioAt(overrides);
   if (!hasGate({ scenario })) return undefined;
-  const checked = await printedCheck(trials, overrides, "budgets and gate");
-  const rows = checked.gate?.rows.map(({ entry, verdict }) => ({ ...verdict, id: entry.failure.id })) ?? [];
-  const open = [
-    ...rows.filter(({ verdict }) => verdict !== "pass"),
-    ...notPassedIn(checked, scenario).ofGate,
-  ];
+  const open = openInGate(await printedCheck(trials, overrides, "budgets and gate"), scenario);
   if (open.length === 0) return undefined;
   const failed = open.filter(({ verdict }) => verdict === "fail");
   return failed.length > 0

@@ -1,6 +1,6 @@
 /** The demand that a run has measured, for the rows of the sizing sheet. */
 import { groups, max, sum } from "d3-array";
-import type { Sheet } from "../../result/capacity/sheet.ts";
+import { rowNameOf, type Sheet } from "../../result/capacity/sheet.ts";
 import { placeIn } from "../../result/component-id.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import { FULL } from "../../result/parts/utilisation.ts";
@@ -13,7 +13,6 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { type Demand, demandsOf } from "../../scenario/sheet/demands.ts";
 import { capacityOf } from "../../scenario/sheet/resource.ts";
 import { mostServersOf } from "../../scenario/sheet/servers.ts";
-import { rowNameOf } from "../../scenario/sheet/sheet.ts";
 import { trafficIn } from "../../scenario/sheet/traffic.ts";
 
 /**

@@ -83,3 +83,9 @@ export function notPassedIn(
   const ofGate = open.filter(({ id, replay }) => replay !== undefined || left.includes(id));
   return { ofRuns: open.filter((verdict) => !ofGate.includes(verdict)), ofGate };
 }
+
+/** The failures and budgets that do not pass the gate of a check. */
+export function openInGate(checked: Checked, scenario: AnyScenario): Pick<CheckVerdict, "id" | "verdict">[] {
+  const rows = checked.gate?.rows.map(({ entry, verdict }) => ({ ...verdict, id: entry.failure.id })) ?? [];
+  return [...rows.filter(({ verdict }) => verdict !== "pass"), ...notPassedIn(checked, scenario).ofGate];
+}

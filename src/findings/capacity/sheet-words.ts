@@ -1,5 +1,5 @@
 /** The sizing sheet as a table. Page and terminal draw the same one. */
-import type { Sheet, SheetRow } from "../../result/capacity/sheet.ts";
+import { rowNameOf, type Sheet, type SheetRow } from "../../result/capacity/sheet.ts";
 import { countText, factorText, percentText } from "../../result/number-text.ts";
 import { terminalTable } from "../../result/text/terminal-table.ts";
 import { clipMiddle, wrapped } from "../../result/text/terminal-text.ts";
@@ -53,8 +53,6 @@ export function sheetColumns({ rows, growth, perSecond }: Sheet): SheetColumn[] 
   return columns.filter((column) => column !== false);
 }
 
-export const rowName = ({ component, resource }: SheetRow): string => `${component}, ${resource}`;
-
 /** "east, one set; 63 % busy with features turned off" */
 export const rowRemark = ({ place, degraded }: SheetRow): string =>
   [place, degraded === undefined ? "" : `${shareText(degraded)} busy with features turned off`]
@@ -87,7 +85,7 @@ export function sheetLines(sheet: Sheet): string[] {
     columns: ["COMPONENT", ...columns.map(({ head }) => head[0])],
     rows: [
       ["", ...columns.map(({ head }) => head[1])],
-      ...shown.map((row) => [clipMiddle(rowName(row), NAME_MAX), ...columns.map(({ cell }) => cell(row))]),
+      ...shown.map((row) => [clipMiddle(rowNameOf(row), NAME_MAX), ...columns.map(({ cell }) => cell(row))]),
     ],
     marks: [{}, ...shown.map((row) => ({ more: [rowRemark(row)].filter(Boolean) }))],
   });

@@ -1,12 +1,11 @@
 import {
   busiestRows,
-  rowName,
   rowRemark,
   sheetColumns,
   sheetNotes,
   sheetTitle,
 } from "../../findings/capacity/sheet-words.ts";
-import type { Sheet, SheetRow } from "../../result/capacity/sheet.ts";
+import { rowNameOf, type Sheet, type SheetRow } from "../../result/capacity/sheet.ts";
 import { gauge } from "../first-screen/bars.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
@@ -23,10 +22,10 @@ export function sheetSection(sheet: Sheet | undefined): Markup | null {
   const table = (rows: readonly SheetRow[], notes: readonly string[] = []) =>
     tableMarkup({
       caption: "",
-      style: "choices loads sizing",
+      style: "choices loads",
       ...columnHeads("Component", columns),
       rows: rows.map((row) => [
-        html`<bdi>${escapeControls(rowName(row))}</bdi>${rowRemark(row) && small(rowRemark(row))}`,
+        html`<bdi>${escapeControls(rowNameOf(row))}</bdi>${rowRemark(row) && small(rowRemark(row))}`,
         ...columns.map(({ head, cell }) =>
           head[0] === "Busy" ? html`${gauge(row.utilisation, "cost")}${withNbsp(cell(row))}` : cell(row),
         ),

@@ -42,3 +42,7 @@ export const sheetSchema = z.strictObject({
 
 export type Sheet = z.infer<typeof sheetSchema>;
 export type SheetRow = z.infer<typeof sheetRowSchema>;
+
+/** The places of a resource that share a row of the sheet have the same name. */
+export const rowNameOf = ({ component, resource }: Pick<SheetRow, "component" | "resource">): string =>
+  `${component}, ${resource}`;

@@ -1,7 +1,7 @@
 /** Which links of carriers a purchase enlarges. Plans, fixes and the survey all get them here. */
 import { extent, max } from "d3-array";
 import { isMemberNamed } from "../../result/component-id.ts";
-import { areEquallyBusy } from "../../result/parts/headroom.ts";
+import { areEquallyBusy, type Headroom, offeredLoad } from "../../result/parts/headroom.ts";
 import { CARRIER_LINKS } from "../../result/parts/kinds.ts";
 import type { ResourceId } from "../../result/parts/utilisation.ts";
 import { carrierLinkKey, isUndescribed, type Way } from "../defaults/undescribed-sizes.ts";
@@ -21,6 +21,9 @@ export interface ResourceLoad {
   readonly resource: ResourceId;
   readonly load: number;
 }
+
+export const resourceLoads = (rooms: readonly Headroom[]): ResourceLoad[] =>
+  rooms.map((room) => ({ resource: room.load, load: offeredLoad(room) }));
 
 /**
  * The links of one direction that can be bought. Carriers without a link of their own grow together if they are equally busy. Otherwise

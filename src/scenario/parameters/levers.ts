@@ -1,6 +1,6 @@
 import { groups, sum } from "d3-array";
 import { isMemberNamed } from "../../result/component-id.ts";
-import { type Headroom, offeredLoad } from "../../result/parts/headroom.ts";
+import type { Headroom } from "../../result/parts/headroom.ts";
 import {
   CARRIER_LINKS,
   mapWords,
@@ -31,7 +31,13 @@ import { firstServers, serverCount } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { addedCost } from "./bill.ts";
-import { type CarrierLinks, linksToBuy, type ResourceLoad, withBandwidth } from "./carrier-links.ts";
+import {
+  type CarrierLinks,
+  linksToBuy,
+  type ResourceLoad,
+  resourceLoads,
+  withBandwidth,
+} from "./carrier-links.ts";
 import { type NumberPlace, placesAt } from "./places-at.ts";
 
 /** A number or a size of a part in a scenario, which can be changed. */
@@ -71,10 +77,7 @@ export const isServers = ({ key, name }: Pick<SizeParameter, "key" | "name">): b
  * @param rooms the components of a run, which show whether carriers need different bandwidths
  */
 export const sizeParametersOf = (scenario: Scenario, rooms: readonly Headroom[] = []): SizeParameter[] =>
-  sizeParametersAt(
-    scenario,
-    rooms.map((room) => ({ resource: room.load, load: offeredLoad(room) })),
-  );
+  sizeParametersAt(scenario, resourceLoads(rooms));
 
 /** Like `sizeParametersOf`, for loads that need not come from a run. */
 export function sizeParametersAt(scenario: Scenario, loads: readonly ResourceLoad[]): SizeParameter[] {

@@ -59,8 +59,8 @@ function ofConsumers(scenario: Scenario, flow: LoadEstimate): RegionalCalls[] {
 }
 
 function ofServers(scenario: Scenario, flow: LoadEstimate): RegionalCalls[] {
-  return senders(scenario, flow).flatMap(({ service, kind, work, rateRps, origins }) => {
-    return callsOf(work).flatMap(({ to, times, hit, from: source }) => {
+  return senders(scenario, flow).flatMap(({ service, kind, work, rateRps, origins }) =>
+    callsOf(work).flatMap(({ to, times, hit, from: source }) => {
       const { made = 1 } = scenario.services?.[service]?.calls[serviceOf(to)] ?? {};
       const callsRps = rateRps * times * made * (1 - cachedShare(scenario, service, to, hit));
       return origins.map((share, region) => ({
@@ -71,8 +71,8 @@ function ofServers(scenario: Scenario, flow: LoadEstimate): RegionalCalls[] {
         region,
         rateRps: share * callsRps,
       }));
-    });
-  });
+    }),
+  );
 }
 
 /** The time that lines add to a call from a region to a service [ms]. The queries of databases are left out. */

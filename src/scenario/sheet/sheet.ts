@@ -1,7 +1,7 @@
 /** The sizing sheet: what each component needs and has, by arithmetic. */
 
 import { greatest, groups, max, sort, sum } from "d3-array";
-import type { Sheet, SheetRow } from "../../result/capacity/sheet.ts";
+import { rowNameOf, type Sheet, type SheetRow } from "../../result/capacity/sheet.ts";
 import type { Span } from "../../result/span.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
@@ -20,10 +20,6 @@ import { type Traffic, trafficIn } from "./traffic.ts";
 /** The demand is calculated again at this multiple of the load, to see how it grows. Less growth than the minimum counts as none. */
 const MORE_LOAD = 1.1;
 const GROWTH_MIN = 0.01;
-
-/** The places of a resource that share a row of the sheet have the same name. */
-export const rowNameOf = ({ component, resource }: Pick<SheetRow, "component" | "resource">): string =>
-  `${component}, ${resource}`;
 
 /** Whether the real demand may be far lower: closed clients send less while responses are slow, and requests end early once a stock is sold out. */
 const isUpperBound = ({ traffic, items = {} }: Scenario): boolean =>

@@ -1,9 +1,9 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
 import { withMeasured } from "../../../src/analysis/capacity/measured-sheet.ts";
-import { type Sheet, sheetSchema } from "../../../src/result/capacity/sheet.ts";
+import { rowNameOf, type Sheet, sheetSchema } from "../../../src/result/capacity/sheet.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { rowNameOf, sheetOf } from "../../../src/scenario/sheet/sheet.ts";
+import { sheetOf } from "../../../src/scenario/sheet/sheet.ts";
 import { shopTrials } from "../../analysis/capacity/order/order-of.ts";
 
 const SHOP = [

@@ -41,7 +41,7 @@ export interface Outcome extends Parts, Pick<Judgement, "runs"> {
 const BEST_FIRST: readonly CaseResult["verdict"][] = ["met", "undecided", "overloaded", "missed"];
 
 /** Of outcomes with the same verdict, that with the most errors is the worst. */
-export const severityOf = ({ caseResult }: Outcome): number =>
+const severityOf = ({ caseResult }: Outcome): number =>
   BEST_FIRST.indexOf(caseResult.verdict) + caseResult.lost / 2;
 
 /** Of several failures, the worst decides, and the parts of all count. */

@@ -11,20 +11,20 @@ import { trimmed } from "./trim.ts";
 const GROWTH = { long: [1.15, 1.3, 1.6, 2], cheap: [1.15, 1.3, 1.6, 2, 2, 2, 2] };
 const GROWTH_MAX = 2;
 
-/** The smallest purchase that was found to be enough. If none is, all trials, the largest last. */
+/** The smallest purchase that was found to be enough. If none is, the largest that was tried. */
 export async function searchPurchase<Tried extends Trial>(
   search: PurchaseSearch<Tried>,
   { layout, lasting }: Pick<Estimate, "layout" | "lasting">,
-): Promise<Tried[]> {
+): Promise<Tried> {
   // The first trim removes what only brief faults need. If that is enough, the larger purchase needs no trial.
   const first = await search.tryOut(lasting);
   const start = first.isEnough || areEqual(lasting, layout) ? first : await search.tryOut(layout);
   const trials = await enlargedUntilEnough(search, start);
   const last = trials.at(-1) as Tried;
-  if (!last.isEnough) return trials;
+  if (!last.isEnough) return last;
   const missed = start === first || !start.isEnough ? trials.slice(0, -1) : [first];
   const smallest = await trimmed(search, last, missed);
-  return [search.isCheap ? await withoutDearest(search, smallest) : smallest];
+  return search.isCheap ? withoutDearest(search, smallest) : smallest;
 }
 
 async function enlargedUntilEnough<Tried extends Trial>(

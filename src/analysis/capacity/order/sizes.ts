@@ -1,6 +1,6 @@
 import { greatest, groups, least, max, sum } from "d3-array";
 import { memberName } from "../../../result/component-id.ts";
-import { areEquallyBusy, headroomByPart, offeredLoad } from "../../../result/parts/headroom.ts";
+import { areEquallyBusy, headroomByPart } from "../../../result/parts/headroom.ts";
 import { mapWords, type SizeWords, units } from "../../../result/parts/kinds.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { ResourceId } from "../../../result/parts/utilisation.ts";
@@ -9,7 +9,7 @@ import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { isDatabase } from "../../../scenario/databases/is-database.ts";
 import { isUndescribed } from "../../../scenario/defaults/undescribed-sizes.ts";
 import { activeActions } from "../../../scenario/names.ts";
-import type { ResourceLoad } from "../../../scenario/parameters/carrier-links.ts";
+import { type ResourceLoad, resourceLoads } from "../../../scenario/parameters/carrier-links.ts";
 import { extraCost, type SizeParameter, sizeParametersAt } from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
 import { settingOfQueue } from "../../../scenario/parts/actions.ts";
@@ -30,10 +30,7 @@ import { isOfService, type Place, type Size, sizeOfLever } from "./size.ts";
 
 /** @param result a run of today's system */
 export const sizesOf = (scenario: Scenario, result: Result): Size[] =>
-  sizesAt(
-    scenario,
-    headroomByPart(result).map((room) => ({ resource: room.load, load: offeredLoad(room) })),
-  ).filter(({ isLimit }) => !isLimit);
+  sizesAt(scenario, resourceLoads(headroomByPart(result))).filter(({ isLimit }) => !isLimit);
 
 /**
  * All that can be bought of the components that the file describes, and then the limits that cannot.

@@ -53,8 +53,7 @@ async function searched(parts: readonly Part[], isCheap: boolean) {
       layout: withCounts(TODAY, sizes, (size) => partOf(size).forFault ?? partOf(size).estimate),
     },
   );
-  const last = found.at(-1);
-  return { best: last?.isEnough ? countsIn(last.layout) : [], tried };
+  return { best: found.isEnough ? countsIn(found.layout) : [], tried };
 }
 
 const SENSITIVE = { demand: 140, estimate: 170, needed: 199 };
