@@ -1,9 +1,9 @@
 import { greatest, pairs, sort, sum } from "d3-array";
 import { unqualified } from "../result/component-id.ts";
 import { oncePer } from "../result/once-per.ts";
-import { scenarioList, scenarioValue } from "../result/resolved.ts";
-import type { Result } from "../result/result.ts";
-import { serversOf } from "../result/servers.ts";
+import { isJsonRecord, scenarioList, scenarioValue, setsIn } from "../result/resolved.ts";
+import type { Result, TimelineEvent } from "../result/result.ts";
+import { serversOf, totalServers } from "../result/servers.ts";
 
 /** The number of servers from a moment on, with those that are still starting. */
 interface ServerCount {
@@ -13,13 +13,16 @@ interface ServerCount {
   readonly failed: number;
 }
 
-/** The servers of a service in all regions together: at the start, and after each change by an operator or a scaling rule. */
-export function serverCounts(result: Result, service: string): readonly ServerCount[] {
-  const known = knownOf(result);
-  const counts = known.get(service) ?? countsOf(result, service);
-  known.set(service, counts);
-  return counts;
-}
+/** What is counted: the servers of a service, or the consumers of a queue with an autoscaler. */
+export type Section = "services" | "queues";
+
+/** The servers of a service in all regions and sets together: at the start, and after each change by an operator or a scaling rule. */
+export const serverCounts = (
+  result: Result,
+  name: string,
+  section: Section = "services",
+): readonly ServerCount[] =>
+  knownOf(result).getOrInsertComputed(`${section} ${name}`, () => countsOf(result, name, section));
 
 /** Whether a scaling rule changed several real servers for each simulated one, so that its counts are rounded. */
 export const scalesInSteps = ({ timeline }: Result, service: string): boolean =>
@@ -28,27 +31,47 @@ export const scalesInSteps = ({ timeline }: Result, service: string): boolean =>
 /** The map asks again for each moment of its playback. */
 const knownOf = oncePer((_: Result) => new Map<string, ServerCount[]>());
 
-function countsOf(result: Result, service: string): ServerCount[] {
-  const initial = serversOf(result, service).count;
-  // Older results do not say how many servers a replacement concerned.
-  const scalings = result.timeline.filter(
-    ({ kind, part, servers, downForMs }) =>
-      kind === "scale" && unqualified(part) === service && (servers !== 0 || downForMs),
-  );
-  const waits = result.timeline.filter(
-    ({ kind, part }) => kind === "unstarted" && unqualified(part) === service,
-  );
+/** @returns the key that actions set, the number of components that each get its value, and the events that change their sum */
+function sourcesOf(result: Result, name: string, section: Section) {
+  const events = (kind: TimelineEvent["kind"]) =>
+    result.timeline.filter((event) => event.kind === kind && unqualified(event.part) === name);
+  if (section === "services")
+    return {
+      key: `services.${name}.servers`,
+      copies: 1,
+      initial: serversOf(result, name).count,
+      // Older results do not say how many servers a replacement concerned.
+      scalings: events("scale").filter(({ servers, downForMs }) => servers !== 0 || downForMs),
+      waits: events("unstarted"),
+    };
+  const consumers = scenarioValue(result, "queues", name, "consumers");
+  const isShared = isJsonRecord(consumers) || scenarioValue(result, "queues", name, "in") !== undefined;
+  const copies = isShared ? 1 : setsIn(result);
+  const scalings = events("scaleConsumers").map((event) => ({ ...event, servers: event.consumers }));
+  return {
+    key: `queues.${name}.consumers`,
+    copies,
+    initial: copies * totalServers(consumers),
+    scalings,
+    waits: [],
+  };
+}
+
+function countsOf(result: Result, name: string, section: Section): ServerCount[] {
+  const { key, copies, initial, scalings, waits } = sourcesOf(result, name, section);
+  // An autoscaler continues from the number of an action, even after its end.
+  const hasRule = scenarioValue(result, section, name, "scaling") !== undefined;
   const outages = scalings.flatMap(({ atMs, downForMs = [], serverStep = 1 }) =>
     downForMs.map((ms) => ({ fromMs: atMs - ms, toMs: atMs, serverStep })),
   );
   const failedAt = (ms: number) =>
     Math.round(sum(outages, ({ fromMs, toMs, serverStep }) => (fromMs <= ms && ms < toMs ? serverStep : 0)));
   const actions = scenarioList(result, "actions")
-    .filter(({ set, off }) => off !== true && set === `services.${service}.servers`)
+    .filter(({ set, off }) => off !== true && set === key)
     .map(({ at, for: length = Infinity, to }) => ({
       fromMs: Number(at),
-      toMs: Number(at) + Number(length),
-      count: Number(to),
+      toMs: hasRule ? Infinity : Number(at) + Number(length),
+      count: copies * Number(to),
     }));
 
   const countAt = (ms: number): number => {
@@ -72,10 +95,13 @@ function countsOf(result: Result, service: string): ServerCount[] {
 }
 
 /** The servers that serve are those that have worked for the whole time that a start takes. */
-export function serverPeriods(result: Result, service: string) {
-  const startMs = Number(scenarioValue(result, "services", service, "start", "takes") ?? 0);
+export function serverPeriods(result: Result, name: string, section: Section = "services") {
+  const startMs = Number(scenarioValue(result, section, name, "start", "takes") ?? 0);
   const { endedMs } = result.clock;
-  const sizes = serverCounts(result, service).map((size) => ({ ...size, working: size.count - size.failed }));
+  const sizes = serverCounts(result, name, section).map((size) => ({
+    ...size,
+    working: size.count - size.failed,
+  }));
   const edges = sizes.flatMap(({ atMs, working }, i) =>
     working > (sizes[i - 1]?.working ?? working) ? [atMs, atMs + startMs] : atMs,
   );

@@ -28,18 +28,22 @@ export const faultKeysOf = (
 export const textMember = (record: JsonRecord, name: string): string =>
   typeof record[name] === "string" ? record[name] : "";
 
-/** Whether a rule scales some service. The bill counts its largest number of servers. */
+/** Whether a rule scales some service or queue. The bill counts its largest number of servers or consumers. */
 export function hasScaling(result: Result): boolean {
-  const services = scenarioValue(result, "services");
-  return (
-    isJsonRecord(services) && Object.values(services).some((one) => isJsonRecord(one) && "scaling" in one)
-  );
+  return ["services", "queues"]
+    .map((section) => scenarioValue(result, section))
+    .some(
+      (all) => isJsonRecord(all) && Object.values(all).some((one) => isJsonRecord(one) && "scaling" in one),
+    );
 }
+
+/** Number of the sets, with those that join during the run. */
+export const setsIn = (result: Result): number => Object.keys(result.series.parts.sets ?? {}).length;
 
 /** Number of a service's shards or cells; 1 for any other part. */
 export function shardsIn(result: Result, service: string): number {
   const shards = scenarioValue(result, "services", service, "shards") ?? 1;
-  return shards === "sets" ? Object.keys(result.series.parts.sets ?? {}).length : Number(shards);
+  return shards === "sets" ? setsIn(result) : Number(shards);
 }
 
 /** The scenario's route that has this line. */

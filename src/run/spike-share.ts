@@ -13,7 +13,7 @@ const REFERENCES_MAX = 30;
 /** Of the blocks before a fault that had enough load, the worst of this many counts. A rule may turn its feature on and off by chance. */
 const LATEST_MAX = 3;
 /** Events that may add capacity. */
-const CHANGES: readonly TimelineEvent["kind"][] = ["scale", "action", "join"];
+const CHANGES: readonly TimelineEvent["kind"][] = ["scale", "scaleConsumers", "action", "join"];
 
 /** The requests of some types, by the windows of components. */
 export function offeredByPartWindow({ series }: Result, steps: readonly Step[]): number[] {

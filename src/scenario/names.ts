@@ -145,3 +145,7 @@ export function valueByHandAt(scenario: Scenario, setting: string, atMs: number)
 /** The values to which actions change a setting. */
 export const valuesByHand = (scenario: Scenario, setting: string): number[] =>
   activeActions(scenario).flatMap(({ set, to }) => (set === setting ? Number(to) : []));
+
+/** Whether a service or a queue has an autoscaler. */
+export const hasAutoscaling = ({ services = {}, queues }: Pick<Scenario, "services" | "queues">): boolean =>
+  [...Object.values(services), ...queuesByName(queues).values()].some(({ scaling }) => scaling !== undefined);

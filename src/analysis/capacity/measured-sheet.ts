@@ -70,26 +70,31 @@ function isOf(scenario: Scenario, demand: Demand, { load }: Headroom): boolean {
   return isInRegion && (kind.family === "sets" || kind.family === "clusters" || load.name === name);
 }
 
-/** The servers that ran during a window; undefined if their number changed in it, or if an action or a caller's autoscaler sets it. */
+/** The servers that ran during a window; undefined if their number changed in it, or if an action or another autoscaler than the service's only one sets it. */
 function serversIn(
   { scenario, result }: Run,
   demand: Demand,
   { load }: Headroom,
   window: number,
 ): number | undefined {
-  if (mostServersOf(scenario, demand) === demand.servers) return demand.servers;
-  const service = scenario.services?.[demand.name];
-  if (service?.scaling === undefined || scenario.actions.length > 0) return undefined;
+  if (demand.queue?.scaling !== undefined) return undefined;
+  const service = demand.service === demand.name ? scenario.services?.[demand.name] : undefined;
+  if (service?.scaling === undefined)
+    return mostServersOf(scenario, demand) === demand.servers ? demand.servers : undefined;
+  if (scenario.actions.length > 0) return undefined;
   const { fromMs, partWindowMs } = result.series;
   const [beginMs, endMs] = [fromMs + window * partWindowMs, fromMs + (window + 1) * partWindowMs];
   const { takes, spread = 0 } = service.start;
   const changes = result.timeline
-    .filter(({ kind, part }) => kind === "scale" && part === load.part)
+    .filter(({ kind, part }) => kind === "scale" && part === demand.name)
     .map(({ atMs, servers = 0 }) =>
       servers > 0
         ? { servers, fromMs: atMs + takes, toMs: atMs + takes + spread }
         : { servers, fromMs: atMs, toMs: atMs },
     );
-  if (changes.some((change) => change.fromMs < endMs && change.toMs > beginMs)) return undefined;
+  // The changes are those of all regions and sets.
+  const isOnlyPart = load.part === demand.name;
+  if (changes.some((change) => change.fromMs < endMs && (change.toMs > beginMs || !isOnlyPart)))
+    return undefined;
   return demand.servers + sum(changes, ({ servers, toMs }) => (toMs <= beginMs ? servers : 0));
 }

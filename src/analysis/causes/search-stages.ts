@@ -1,6 +1,7 @@
 import { REPORTED_MIN, windowsWithLosses } from "../../result/derived/loss-windows.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
 import { faultsAtOnset, fullWithoutFault } from "../changes/observed-parts.ts";
 import { partsUnderSuspicion, type Suspect } from "../changes/suspects/suspects.ts";
 import { type IsKept, keptOrSpared, MOST_ANSWERED_GOAL } from "../search/halved-impact.ts";
@@ -67,8 +68,15 @@ function observedFirst(search: CauseSearch, k: number): readonly Suspect[][] {
   const { trials, scenario, result, stages, faults } = search;
   const runsLeft = trials.runsLeftAt(k);
   if (stages.slice(0, USUAL_STAGES).flat().length <= runsLeft) return stages;
-  // The size of a service that scales is up to its rule, which is a suspect of its own.
-  const saturated = fullWithoutFault(result).filter(({ load }) => !scenario.services?.[load.name]?.scaling);
+  // The size of a service or queue that scales is up to its rule, which is a suspect of its own.
+  const saturated = fullWithoutFault(result).filter(
+    ({ load }) =>
+      !(
+        load.kind.family === "queues"
+          ? queuesByName(scenario.queues).get(load.name)
+          : scenario.services?.[load.name]
+      )?.scaling,
+  );
   const sizeSuspects = partsUnderSuspicion(scenario, result, saturated);
   if (sizeSuspects.length === 0) return stages;
   const incidentsAtOnset = faultsAtOnset(result);

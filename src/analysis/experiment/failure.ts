@@ -3,6 +3,7 @@ import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
 import { flowText } from "../../scenario/edit/flow-text.ts";
 import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
 import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
+import { hasAutoscaling } from "../../scenario/names.ts";
 import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { gapOfFault } from "../../scenario/tested/fault-gaps.ts";
@@ -92,9 +93,8 @@ export function experimentOf(
 }
 
 /** A run begins a whole number of windows before its failure, so that the failure begins with a window. */
-function startOfRunMs({ services = {} }: Scenario, failureMs: number): number {
-  const hasAutoscaling = Object.values(services).some(({ scaling }) => scaling !== undefined);
-  const leadMs = hasAutoscaling ? SCALING_MS : PART_WINDOW_MS;
+function startOfRunMs(scenario: Scenario, failureMs: number): number {
+  const leadMs = hasAutoscaling(scenario) ? SCALING_MS : PART_WINDOW_MS;
   return Math.max(failureMs % PART_WINDOW_MS, failureMs - leadMs);
 }
 

@@ -102,11 +102,16 @@ export function sizeCandidates(scenario: Scenario, result: Result): SizeCandidat
 const hasKey = (sizes: readonly SizeParameter[], key: string): boolean =>
   sizes.some((size) => size.key === key);
 
+/** `consumerScalingChanges` has the changes of an autoscaler's consumers and partitions. */
+const isOfScaledQueue = ({ queues }: Scenario, { key, name = "" }: SizeParameter): boolean =>
+  /^queues\..+\.(consumers|partitions)$/.test(key) && queuesByName(queues).get(name)?.scaling !== undefined;
+
 /** Tells whether more of a size may be advised. More of a component that is slow or fails as a whole would fail, too. */
 function advisableTest(scenario: Scenario, result: Result): (size: SizeParameter) => boolean {
   const failingComponents = partsBeyondHelp(scenario, result);
   return (size) =>
     !FIXED_SIZE.test(size.key) &&
+    !isOfScaledQueue(scenario, size) &&
     !failingComponents.has(size.name ?? "") &&
     !onlyBuffers(scenario, size, ["threads", "overload.rate", "overload.limit"]) &&
     !(size.key.startsWith("sets.") && areAllSetsHit(scenario));

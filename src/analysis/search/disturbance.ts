@@ -2,7 +2,7 @@ import { greatest, groups } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { mergedSpans } from "../../result/span.ts";
 import { searchSteadyMs } from "../../run/recovery/recovered.ts";
-import { activeFaults, isWithin } from "../../scenario/names.ts";
+import { activeFaults, hasAutoscaling, isWithin } from "../../scenario/names.ts";
 import { curvesOf, endOfRound } from "../../scenario/parts/traffic.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { peakRateOf, type Round, rateAt, rateIn } from "../experiment/traffic.ts";
@@ -89,8 +89,7 @@ export function runOf(
   lastsMs: number,
   steadyMs = searchSteadyMs(scenario),
 ) {
-  const hasAutoscaling = Object.values(scenario.services ?? {}).some(({ scaling }) => scaling !== undefined);
-  const quietMs = hasAutoscaling ? SCALING_MS : QUIET_MS;
+  const quietMs = hasAutoscaling(scenario) ? SCALING_MS : QUIET_MS;
   // A run cannot begin before its scenario, so an early fault is moved.
   const fromMs = Math.max(WARM_UP_MS, Math.floor((disturbance.atMs - quietMs) / GRID_MS) * GRID_MS);
   const atMs = fromMs + quietMs;

@@ -32,13 +32,14 @@ export function settingText(path: string, written: string): string {
   const parentKey = keys.at(-2) ?? "";
   const owner = clipped(component);
 
-  if (parentKey === "consumers" && key === "all") return settingText(keys.slice(0, -1).join("."), written);
+  if (family === "queues" && ["consumers", "min", "max"].includes(parentKey) && key === "all")
+    return settingText(keys.slice(0, -1).join("."), written);
   if (parentKey === "servers") return `${settingText(parentKey, written)} in ${clipped(key)}`;
   if (keys.length === 5 && keys[2] === "calls")
     return `${settingText(key, written)} for calls from ${owner} to ${clipped(parentKey)}`;
   if (parentKey === "scaling" && ["min", "max"].includes(key) && /^\d+$/.test(written)) {
     const bound = key === "min" ? "at least" : "at most";
-    return `with ${bound} ${written} ${written === "1" ? "server" : "servers"} of ${owner}`;
+    return `with ${bound} ${written} ${family === "queues" ? "consumer" : "server"}${written === "1" ? "" : "s"} of ${owner}`;
   }
   if (family === "budgets" && keys.length === 3 && ["min", "max"].includes(key)) {
     const bound = key === "min" ? "a minimum" : "a maximum";

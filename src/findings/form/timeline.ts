@@ -28,6 +28,7 @@ export const EVENT_LABELS = {
   over: "End",
   operator: "Operator",
   scaling: "Autoscaling",
+  rebalance: "Rebalance",
   overload: "Overload",
   throttling: "Throttling",
   health: "Health check",

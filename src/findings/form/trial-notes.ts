@@ -170,6 +170,8 @@ function limitsOfFix(result: Result, fix: Cure): Note[] {
   // The bill counts only the maximum of a scaling rule, so it misses the cost of these changes.
   if (cost === undefined && ["services.*.scaling.min", "services.*.scaling.target"].some(changes))
     notes.push(note("cost", "the added servers also cost money in quiet hours"));
+  if (cost === undefined && changes("queues.*.scaling.min"))
+    notes.push(note("cost", "the added consumers also cost money in quiet hours"));
   return notes;
 }
 

@@ -68,21 +68,27 @@ export function operatorActions(result: Result): Moment[] {
 }
 
 /**
- * For each service, the first scaling event of each kind: servers start, stop or have to wait, or a rule misses an overload. Each kind is
+ * For each service or queue, the first scaling event of each kind: servers or consumers start, stop or have to wait, or a rule misses an overload. Each kind is
  * listed again when it first occurs after the errors have begun.
  */
 export function scalings(result: Result, [firstOutage]: readonly Span[]): Moment[] {
-  const groupOf = ({ atMs, kind, part, servers = 0 }: Event) => {
+  const groupOf = ({ atMs, kind, part, consumers = 0, servers = consumers }: Event) => {
     const isAfterErrors = firstOutage !== undefined && atMs >= firstOutage.fromMs;
     return `${kind} ${part} ${Math.sign(servers)} ${isAfterErrors}`;
   };
-  const decisions = firstEvents(result, ["scale", "scaleMissed"], groupOf);
+  const decisions = firstEvents(result, ["scale", "scaleMissed", "scaleConsumers"], groupOf);
   const waits = firstEvents(result, ["unstarted"], groupOf, ({ servers = 0 }) => servers > 0);
   // At equal times, the autoscaler asks for servers before they have to wait.
   return [...decisions, ...waits].map(({ at, part, text }) =>
     moment(result, at, "scaling", msg`${{ name: part }} ${{ name: text }}`),
   );
 }
+
+/** The first pause of each queue's consumers. */
+export const rebalances = (result: Result): Moment[] =>
+  firstEvents(result, ["rebalance"], ({ part }) => part).map(({ at, part, text }) =>
+    moment(result, at, "rebalance", msg`${{ name: part }} ${{ name: text }}`),
+  );
 
 /** When the first server of a service failed its health checks without a fault of its own: checks may need another component, or a free thread. */
 export function failedChecks(result: Result): Moment[] {

@@ -56,6 +56,7 @@ const ROLES = {
   fallback: "saved",
   operator: "hand",
   scaling: "hand",
+  rebalance: "broke",
   recovery: "end",
   caughtUp: "end",
   unrecovered: "open",

@@ -13,6 +13,7 @@ import {
   masks,
   operatorActions,
   overloads,
+  rebalances,
   scalings,
 } from "./events.ts";
 import { faults } from "./faults.ts";
@@ -38,7 +39,12 @@ export const momentsOf = oncePer((result: Result): readonly Moment[] => {
     ...faultMoments,
     ...operatorActions(result),
     ...(isAffected
-      ? [...scalings(result, reportedOutages), ...refusedConnections(result), ...failedChecks(result)]
+      ? [
+          ...scalings(result, reportedOutages),
+          ...rebalances(result),
+          ...refusedConnections(result),
+          ...failedChecks(result),
+        ]
       : []),
     ...surges(result, [...reportedOutages.map(({ fromMs }) => fromMs), ...degraded.map(({ atMs }) => atMs)]),
     ...throttled(result),

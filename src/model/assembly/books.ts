@@ -1,11 +1,18 @@
 /** Builds the queues of a set, with their records and reconciliation. */
+
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { memberId } from "../../result/component-id.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { impairsConsumers } from "../../scenario/parts/faults.ts";
-import { hasPartitions, isBuiltIn, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
+import {
+  firstConsumers,
+  hasPartitions,
+  isBuiltIn,
+  type QueueSpec,
+  queuesByName,
+} from "../../scenario/parts/queues.ts";
 import { timeoutOf } from "../../scenario/patience.ts";
 import { type Bundle, bundleTime, inBundles } from "../../scenario/scale/bundles.ts";
 import { isRealSize, realSizePlan } from "../../scenario/scale/queue-scale.ts";
@@ -19,6 +26,7 @@ import type { WorldParams } from "../parameters/world-params.ts";
 import { setsAsPublisher } from "../places/queue-places.ts";
 import { BackOffice } from "../queues/back-office.ts";
 import { Book, NOT_SIMULATED } from "../queues/book.ts";
+import { ConsumerFleet } from "../queues/consumer-fleet.ts";
 import { CopiedCalls } from "../queues/copied-calls.ts";
 import { MessageCentre } from "../queues/message-centre.ts";
 import { MessageQueue } from "../queues/queue.ts";
@@ -96,7 +104,7 @@ function makeBook(
   written: QueueSpec,
   call: ServiceCall | undefined,
 ): Book {
-  const { params, set } = options;
+  const { params, set, sim } = options;
   const { scenario, seed, k } = params;
   const plan = isRealSize(name, written, k) ? realSizePlan(scenario, name, written, k) : undefined;
   const bundle = plan?.bundle ?? SINGLE_MESSAGES;
@@ -117,7 +125,16 @@ function makeBook(
     refusesWhenFull,
     confirms: spec.confirms,
     cluster: brokers?.cluster,
-    consumers: spec.consumers + (spec.spareConsumers ?? 0),
+    consumers: firstConsumers(spec),
+    fleet: new ConsumerFleet({
+      sim,
+      firstSize: firstConsumers(spec),
+      startMs: spec.start?.takes ?? 0,
+      run(consumers) {
+        if (simulation.now < sim.now) simulation.runBefore(sim.now);
+        book.setConsumers(consumers);
+      },
+    }),
     simulation,
     weight,
     realSize: plan && {

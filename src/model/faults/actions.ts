@@ -1,6 +1,7 @@
+import type { Simulation } from "../../kernel/simulation.ts";
 import { memberId } from "../../result/component-id.ts";
 import { type NamedSetting, namedSetting } from "../../scenario/parts/actions.ts";
-import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
+import { firstConsumers, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
 import type { IdcDistrict } from "../assembly/idc-district.ts";
 import type { RegionEdge } from "../assembly/region-edge.ts";
@@ -21,13 +22,17 @@ interface Effect<One extends Action> {
   atIdc?: (idc: IdcDistrict, now: One | undefined, scenario: Scenario) => void;
 }
 
+/** When an action ends, an autoscaler continues from the present size: earlier numbers say nothing about the present load. */
+const beginsNow = (action: Action | undefined, { now }: Simulation): boolean => action?.at === now;
+
 /** Changes the number of a queue's consumers. */
 function ofQueue(name: string): Effect<ActionOn<`queues.${string}.consumers`>> {
   return {
     atIdc: (idc, now, { queues }) => {
       const spec = queuesByName(queues).get(name) as QueueSpec;
-      const consumers = now?.to ?? spec.consumers + (spec.spareConsumers ?? 0);
-      for (const { parts } of idc.cells) parts.office.book(name)?.setConsumers(consumers);
+      if (spec.scaling !== undefined && !beginsNow(now, idc.sim)) return;
+      for (const { parts } of idc.cells)
+        parts.office.book(name)?.fleet.resize(now?.to ?? firstConsumers(spec));
     },
   };
 }
@@ -77,8 +82,7 @@ const NAMED_EFFECTS: {
   },
   "services.*.servers": ([name = ""]) => ({
     atEdge: ({ users, sim }, now, { services = {} }) => {
-      // When an action ends, an autoscaler continues from the present size: earlier numbers say nothing about the present load.
-      if (now?.at === sim.now || services[name]?.scaling === undefined)
+      if (beginsNow(now, sim) || services[name]?.scaling === undefined)
         users.services?.resize(Object.keys(services).indexOf(name), now?.to as number | undefined);
     },
   }),

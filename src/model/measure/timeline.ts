@@ -9,6 +9,8 @@ export type TimelineKind =
   | "scale"
   | "scaleMissed"
   | "unstarted"
+  | "scaleConsumers"
+  | "rebalance"
   | "detect"
   | "clear"
   | "probe"
@@ -40,6 +42,10 @@ export interface TimelineEntry {
   to?: string | null;
   /** Real servers that a scaling rule adds, or stops if it is negative; the change in unstarted servers; servers that have no connection. */
   servers?: number;
+  /** Consumers that an autoscaler adds to a queue, or stops if it is negative. */
+  consumers?: number;
+  /** The set whose own servers or consumers an entry is about, if the scenario has several. */
+  set?: string;
   /** In a scaled run: the real servers that come and go together. Each element of `downForMs` represents that many. */
   serverStep?: number;
   /** For a scaling rule that removes failed servers: how long each had been down. */

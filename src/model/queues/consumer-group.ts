@@ -99,6 +99,12 @@ export class ConsumerGroup {
     for (const consumer of all) if (!consumer.isMember) this.leaveTurn(consumer);
   }
 
+  /** A text that changes whenever a consumer joins or leaves, even one that only stands by. */
+  get membership(): string {
+    const absent = this.all.slice(0, this.size).filter(({ kills, isDropped }) => kills > 0 || isDropped);
+    return `${this.size} without ${absent.map(({ number }) => number)}`;
+  }
+
   /** Starts another consumer of an unlimited group. */
   addMember(): Consumer {
     const consumer = this.add();

@@ -67,6 +67,8 @@ export interface QueueParts {
   releaseFinished(): void;
   /** Offers the messages of a partition to its reader. */
   offer(partition: number): void;
+  /** Called when a consumer has joined the group, or has left it. */
+  membersChanged(): void;
   /** Offers all messages, after the readers have changed. */
   offerAll(): void;
 }

@@ -58,6 +58,8 @@ export interface MessageQueueOptions {
   userOf?: ((message: number) => number) | undefined;
   /** Whether any free consumer reads a partition, or only the one that it is assigned to. Default: any. */
   readBy?: "any" | "owner";
+  /** How long all owners pause when a consumer joins or leaves [ms]; default 0. */
+  rebalance?: number | undefined;
   /** One message in this many goes to the partition of its user, and the others to all in turn; default 1. Bundles then spread as evenly as their messages. */
   keyedEvery?: number;
   /** Share of the messages that come from one customer, and are all in the first partition; default 0. */

@@ -30,6 +30,8 @@ export class SingleConsumers implements Consumers {
   private readonly busy = new Gauges(1);
   /** Corrects the mean busy time for work that another number of consumers has done [ms]. */
   private offsetMs = -0;
+  /** That of the group after its last change; empty before the first. */
+  private membership = "";
   private readonly fetchedHandler: number;
   private readonly responseHandler: number;
   private readonly endHandler: number;
@@ -414,6 +416,9 @@ export class SingleConsumers implements Consumers {
       if (consumer.isMember) this.askForMore(consumer);
       else this.returnPrefetched(consumer);
     }
+    const before = this.membership;
+    this.membership = group.membership;
+    if (before !== "" && before !== this.membership) this.parts.membersChanged();
   }
 
   busyMs(nowMs: number): number {

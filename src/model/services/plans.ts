@@ -27,7 +27,7 @@ export const withMergedPools = (plan: CallTerms, pools: number): CallTerms => ({
   mergedPools: pools,
 });
 
-/** The region's part of a scaling rule. */
+/** A shard's part of a scaling rule. */
 export function scalingOf(
   {
     by,
@@ -42,13 +42,12 @@ export function scalingOf(
     down,
     replaceAfter,
   }: NonNullable<ServiceSpec["scaling"]>,
-  serversFor: ServicePlan["serversFor"],
+  inShard: (servers: ServerCounts) => number,
 ): ScalingTerms {
-  const inRegion = (servers: ServerCounts) => serversFor(servers)[0];
   const ceilingsOf = ({ policies = [], select = "max" }: typeof down = {}) => ({
     select,
     policies: policies.map(({ servers = 0, share = 0, per }) => ({
-      servers: servers && inRegion(servers),
+      servers: servers && inShard(servers),
       share,
       perMs: per,
     })),
@@ -57,13 +56,14 @@ export function scalingOf(
     by,
     target,
     request,
-    min: inRegion(min),
-    max: inRegion(max),
-    add: add && inRegion(add),
+    min: inShard(min),
+    max: inShard(max),
+    add: add && inShard(add),
     everyMs: every,
     calmMs: calm,
     replaceMs: replaceAfter ?? Number.POSITIVE_INFINITY,
     waitMs: up?.wait ?? 0,
+    followsKubernetes: request !== undefined && add === undefined,
     hasBehavior: (up ?? down) !== undefined,
     up: ceilingsOf(up),
     down: ceilingsOf(down),

@@ -1,24 +1,28 @@
 /** What a service's timeline says when its servers come and go. Its entries count real servers. */
 import type { TimelineEntry, TimelineSink } from "../measure/timeline.ts";
 
+interface ScalingEventsOptions {
+  service: string;
+  /** The set whose servers these are, if each of several has an autoscaler. */
+  set: string | undefined;
+  sink: TimelineSink | undefined;
+  /** Real servers for each simulated one; undefined at 1/1. */
+  serverSize: number | undefined;
+}
+
 /** Numbers of servers in this class are simulated ones. */
 export class ScalingEvents {
-  private readonly service: string;
-  private readonly sink: TimelineSink | undefined;
-  /** Real servers for each simulated one; undefined at 1/1. */
-  private readonly serverSize: number | undefined;
+  private readonly options: ScalingEventsOptions;
   /** By kind of entry: the sum of all changes so far. */
   private readonly totals = new Map<TimelineEntry["kind"], number>();
 
-  constructor(service: string, sink: TimelineSink | undefined, serverSize: number | undefined) {
-    this.service = service;
-    this.sink = sink;
-    this.serverSize = serverSize;
+  constructor(options: ScalingEventsOptions) {
+    this.options = options;
   }
 
   /** @param isDone whether exactly these servers were started or stopped */
   resized(atMs: number, before: number, wanted: number, isDone: boolean, reason: string): void {
-    const text = `${this.changeText(before, wanted, isDone)}: ${reason}`;
+    const text = `${this.changeText(before, wanted, isDone)}${this.where}: ${reason}`;
     this.add({ atMs, kind: "scale", text, servers: wanted - before });
   }
 
@@ -28,13 +32,13 @@ export class ScalingEvents {
    */
   replaced(atMs: number, downForMs: number[], replacements: number, isDone: boolean): void {
     const lost = downForMs.length;
-    const text = this.replacementText(lost, replacements, isDone);
+    const text = this.replacementText(lost, replacements, isDone) + this.where;
     this.add({ atMs, kind: "scale", text, servers: replacements - lost, downForMs });
   }
 
   missedOverload(atMs: number): void {
-    const text = "starts no server, because servers that get no requests count as idle";
-    this.sink?.({ atMs, kind: "scaleMissed", part: this.service, text });
+    const text = `starts no server${this.where}, because servers that get no requests count as idle`;
+    this.write({ atMs, kind: "scaleMissed", text });
   }
 
   /**
@@ -56,13 +60,28 @@ export class ScalingEvents {
     const before = this.totals.get(kind) ?? 0;
     this.totals.set(kind, before + facts.servers);
     const servers = this.realServers(before + facts.servers) - this.realServers(before);
-    const entry: TimelineEntry = { atMs, kind, part: this.service, ...facts, servers };
-    if (this.serverSize !== undefined) entry.serverStep = this.serverSize;
-    this.sink?.(entry);
+    const { serverSize } = this.options;
+    this.write({
+      atMs,
+      kind,
+      ...facts,
+      servers,
+      ...(serverSize !== undefined && { serverStep: serverSize }),
+    });
+  }
+
+  private write({ atMs, kind, ...facts }: Omit<TimelineEntry, "part">): void {
+    const { service, set, sink } = this.options;
+    sink?.({ atMs, kind, part: service, ...facts, ...(set !== undefined && { set }) });
+  }
+
+  private get where(): string {
+    const { set } = this.options;
+    return set === undefined ? "" : ` in ${set}`;
   }
 
   private realServers(servers: number): number {
-    return Math.round(servers * (this.serverSize ?? 1));
+    return Math.round(servers * (this.options.serverSize ?? 1));
   }
 
   /** "3 more servers" for the adjective "more". */
@@ -85,10 +104,10 @@ export class ScalingEvents {
   }
 
   private unstartedText(by: number, hasPlace: boolean): string {
-    if (by < 0) return `has ${this.serversText(-by, "fewer")} waiting to start`;
+    if (by < 0) return `has ${this.serversText(-by, "fewer")} waiting to start${this.where}`;
     const reason = hasPlace
       ? "each has to wait until all others are ready"
       : "its zone spread still counts a lost data centre";
-    return `cannot start ${this.serversText(by)} yet: ${reason}`;
+    return `cannot start ${this.serversText(by)}${this.where} yet: ${reason}`;
   }
 }

@@ -10,7 +10,7 @@ import { type Load, type MapFigures, wholePercentText } from "./figures.ts";
 import { BUILT_IN_DATABASE, type MapPartKind, titleOf } from "./parts.ts";
 import { placeOf } from "./places.ts";
 import type { ReplicaState } from "./replica-marks.ts";
-import { sizeText } from "./size-text.ts";
+import { queueSizeText, sizeText } from "./size-text.ts";
 import { withoutChance } from "./without-chance.ts";
 
 /** A text on a part, perhaps after the number of a fault. Its tone is a class of the style. */
@@ -177,20 +177,19 @@ function belongsTo({ shape, instance }: MapNode, { kind }: Condition): boolean {
   return instance === undefined || !isOfWholeDatabase;
 }
 
-/** The kinds of parts that have no size to show. */
-const KIND_NAMES: Partial<Record<MapPartKind, string>> = { partner: "external service", queue: "queue" };
+function kindOrSize(node: MapNode, moment: Moment | undefined): string {
+  if (node.part.kind === "partner") return "external service";
+  return node.part.kind === "queue"
+    ? queueSizeText(node)
+    : sizeText(node, moment?.figures.result, moment?.toMs ?? 0);
+}
 
 /** What a part is: its size, its place, or its role in a database. */
 function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
   const { part, shape, detail = "" } = node;
   if (part.id === BUILT_IN_DATABASE && (moment?.figures.setsIn().length ?? 0) > 1)
     return { text: "one in each set", tone: "detail" };
-  if (shape === "box") {
-    return {
-      text: KIND_NAMES[part.kind] ?? sizeText(node, moment?.figures.result, moment?.toMs ?? 0),
-      tone: "detail",
-    };
-  }
+  if (shape === "box") return { text: kindOrSize(node, moment), tone: "detail" };
   if (!isMemberOf(part.id, "databases")) return { text: detail, tone: "detail" };
   return databaseRole(node, moment);
 }

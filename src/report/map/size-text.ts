@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import { isMemberOf } from "../../result/component-id.ts";
 import { distributeByShares } from "../../result/distribute.ts";
 import { allDigitsText } from "../../result/number-text.ts";
-import { isJsonRecord, type JsonRecord, scenarioList } from "../../result/resolved.ts";
+import { isJsonRecord, type JsonRecord, scenarioList, setsIn } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { totalServers } from "../../result/servers.ts";
 import { serverCounts } from "../server-counts.ts";
@@ -16,7 +16,8 @@ const counted = (count: number, one: string): string =>
 export function sizeText(node: MapNode, result: Result | undefined, beforeMs: number): string {
   const { id, name, regions = [], settings = {} } = node.part;
   const { shards, scaling, maxConnections, servers: written } = settings;
-  if (shards === "sets") return "runs in each set";
+  if (shards === "sets")
+    return result && isJsonRecord(scaling) ? rangeInSets(scaling, result) : "runs in each set";
   const isSpread = result !== undefined && regions.length > 1;
   const here = (servers: unknown) =>
     isSpread ? serversInRegion(servers, node, result) : totalServers(servers);
@@ -36,6 +37,21 @@ export function sizeText(node: MapNode, result: Result | undefined, beforeMs: nu
   if (isSpread && result.timeline.some(({ kind, part }) => kind === "unstarted" && part === name))
     return `${counted(now, "server")} in all regions`;
   return counted(here(now), "server");
+}
+
+function rangeInSets({ min, max }: JsonRecord, result: Result): string {
+  const [least, most] = [min, max].map((servers) => totalServers(servers) / setsIn(result)) as [
+    number,
+    number,
+  ];
+  return `${Math.floor(least)} to ${Math.ceil(most)} in each set`;
+}
+
+/** "queue", or the limits of its autoscaler. */
+export function queueSizeText({ part }: MapNode): string {
+  const { scaling } = part.settings ?? {};
+  if (!isJsonRecord(scaling) || scaling.max === undefined) return "queue";
+  return `${totalServers(scaling.min ?? 0)} to ${counted(totalServers(scaling.max), "consumer")}`;
 }
 
 /** The region's part of some servers. As in the model, a total follows the places that the service names, or else the users. */

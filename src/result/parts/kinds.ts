@@ -328,9 +328,13 @@ export const PART_KINDS: readonly PartKind[] = [
     blamed: "too few consumers of *",
     mayLag: { came: "publishedRps", done: ["doneRps", "creditedRps"] },
     larger: [
-      counted("queues.*.consumers", units("consumer", " of * in each set"), {
-        undivided: units("consumer", " of *"),
-      }),
+      counted(
+        ["queues.*.consumers", "queues.*.scaling.min", "queues.*.scaling.max"],
+        units("consumer", " of * in each set"),
+        {
+          undivided: units("consumer", " of *"),
+        },
+      ),
       counted("queues.*.partitions", "partitions of * in each set", {
         undivided: { what: "partitions of *" },
         except: ["wallet", "lists", "orders", "avatars"],

@@ -67,6 +67,7 @@ const WORDS: Readonly<Record<NeedKind, Words>> = {
   cacheHits: { subject: "the cache", ...verb("serves", "serve"), unit: units("% of the read") },
   cacheLocation: { subject: "the cache of *", ...verb("outlives its servers", "outlive its servers") },
   startTime: { subject: "new servers of *", ...verb("are ready at once", "be ready at once") },
+  consumerStart: { subject: "new consumers of *", ...verb("are ready at once", "be ready at once") },
   asyncPromotion: promoting("a replica that was not synchronous"),
   laggingPromotion: promoting("a replica that lacks over 1 MB of its log"),
   clientTimeout: {

@@ -33,6 +33,7 @@ const RULES = {
   // A service keeps its cache while its servers restart only if the cache is not in their memory.
   cacheLocation: { key: /^services\.(.+)\.calls\..+\.cache\.location$/ },
   startTime: { key: /^services\.(.+)\.start\.takes$/ },
+  consumerStart: { key: /^queues\.(.+)\.start\.takes$/ },
   // Only older results have these two, which are assumptions of a pass now.
   asyncPromotion: { key: /^databases\.(.+)\.promotion\.candidates$/ },
   laggingPromotion: { key: /^databases\.(.+)\.promotion\.lagMax$/ },

@@ -94,7 +94,8 @@ export function consumerSkew(result: Result, name: string): number | undefined {
   const setting = (...keys: string[]) => scenarioValue(result, "queues", name, ...keys);
   const partitions = setting("partitions");
   const hotKeyShare = Number(setting("largest") ?? 0);
-  const consumers = setting("consumers", "all") ?? setting("consumers");
+  const most = setting("scaling") === undefined ? ["consumers"] : ["scaling", "max"];
+  const consumers = setting(...most, "all") ?? setting(...most);
   if (setting("readBy") !== "owner" || typeof partitions !== "number" || typeof consumers !== "number")
     return undefined;
   const activeConsumers = Math.min(consumers, partitions);

@@ -11,7 +11,7 @@ import { spreadUsers } from "./moved-users.ts";
 import { furtherPods } from "./pods.ts";
 import { waitingPool } from "./pools.ts";
 import { unrestrictedPromotion } from "./promotions.ts";
-import { fewCopies, longHold, sharedBacklog, unawaitedFollower } from "./queues.ts";
+import { fewCopies, instantRebalance, longHold, sharedBacklog, unawaitedFollower } from "./queues.ts";
 import { instantReplay, instantSetReplay } from "./replay.ts";
 import type { AssumptionSource } from "./source.ts";
 
@@ -20,6 +20,7 @@ const SOURCES: readonly AssumptionSource[] = [
   fewCopies,
   longHold,
   sharedBacklog,
+  instantRebalance,
   waitingPrimary,
   waitingSetPrimary,
   unrestrictedPromotion,

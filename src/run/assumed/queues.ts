@@ -2,6 +2,8 @@
 
 import { max } from "d3-array";
 import { durationText } from "../../result/number-text.ts";
+import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
+import { hasOwners, queuesByName, USUAL_REBALANCE_MS } from "../../scenario/parts/queues.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { clustersOf } from "../collect/collect-brokers.ts";
 import type { ObservedRun } from "../observe/observed.ts";
@@ -93,5 +95,20 @@ export const sharedBacklog: AssumptionSource = (budget, _, run) =>
       text: `new consumers of ${name} take over a part of its backlog`,
       advice: `In RabbitMQ without a prefetch count, the earlier consumers already hold these messages. Set queues.${name}.prefetch to your count, or to ${UNLIMITED_PREFETCH} if there is none.`,
       usual: [`queues.${name}.prefetch=${UNLIMITED_PREFETCH}`],
+    };
+  });
+
+/** A pause of the consumers reaches beyond their queue if it can fill it, or if their backlog then hits a component that they call. */
+export const instantRebalance: AssumptionSource = (budget, _, run) =>
+  [...queuesByName(run.world.params.scenario.queues)].flatMap(([name, spec]) => {
+    const matters = name === limitedQueue(budget) || (spec.depthMax ?? spec.calls) !== undefined;
+    if (!matters || !hasOwners(spec) || spec.rebalance !== undefined) return [];
+    if (!measuredIn(run, name).some(({ wasResized }) => wasResized)) return [];
+    const key = `queues.${name}.rebalance`;
+    return {
+      key,
+      text: `the consumers of ${name} do not pause when their number changes`,
+      advice: `In Kafka's classic protocol, they pause for about one heartbeat, ${durationText(USUAL_REBALANCE_MS)}, or much longer. Set ${key} to your pause, or to 0s if there is none.`,
+      usual: [`${key}=${USUAL_REBALANCE_MS / 1000}s`],
     };
   });

@@ -82,5 +82,8 @@ function protectionsOf(
   const ofUsers =
     timeoutMs === undefined ? [] : [{ key: "client.timeout", most: roundedUp(timeoutMs / 1000) }];
   const ofCallCaches = cachesThatOutlive(scenario).map(({ key }) => ({ key, most: 1 }));
-  return [...ofUsers, ...ofCache, ...ofServices, ...ofCallCaches];
+  const ofConsumers = silent.flatMap((key) =>
+    /^queues\..+\.start\.takes$/.test(key) ? { key, most: 1 } : [],
+  );
+  return [...ofUsers, ...ofCache, ...ofServices, ...ofConsumers, ...ofCallCaches];
 }

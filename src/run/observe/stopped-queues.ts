@@ -17,7 +17,7 @@ import type { Span } from "../../result/span.ts";
 import { measuresOf } from "../../scenario/budgets/measures-of.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import { settingOfQueue } from "../../scenario/parts/actions.ts";
-import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
+import { mostConsumers, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { withLossAge } from "./lost-messages.ts";
 import { type BudgetMeasurements, slicesOf } from "./observed.ts";
@@ -137,9 +137,9 @@ function neverWorksAfter(nowMs: number, timeline: Steps, isWorking: (value: numb
 /** Whether permanent faults have stopped as many consumers as the queue ever has. */
 function hasLostConsumers(queue: string, set: string, { params, nowMs }: WorldSnapshot): boolean {
   const { scenario } = params;
-  const { consumers, spareConsumers = 0 } = queuesByName(scenario.queues).get(queue) as QueueSpec;
+  const spec = queuesByName(scenario.queues).get(queue) as QueueSpec;
   const resizes = activeActions(scenario).filter((action) => action.set === settingOfQueue(queue));
-  const consumersMax = Math.max(consumers + spareConsumers, ...resizes.map(({ to }) => Number(to)));
+  const consumersMax = Math.max(mostConsumers(spec), ...resizes.map(({ to }) => Number(to)));
 
   const stoppedConsumers = sum(activeFaults(scenario), (fault) => {
     if (!hasTrait(fault, "stops consumers") || fault.queue !== queue || fault.slower !== undefined) return 0;

@@ -1,6 +1,7 @@
 import { max, sum } from "d3-array";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
+import { KEDA, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
 
@@ -27,7 +28,7 @@ export const searchSteadyMs = (scenario: Scenario): number =>
  * The longest time without progress after which a system may still recover or fail again [ms]: until a scaling rule is evaluated or stops
  * servers, a server has started, a breaker lets calls through, or users retry.
  */
-export function longestPeriodMs({ client, requests = {}, services = {}, network }: Scenario): number {
+export function longestPeriodMs({ client, requests = {}, services = {}, queues, network }: Scenario): number {
   const serviceTimes = Object.values(services).flatMap(({ scaling, start, health, calls }) => [
     scaling?.every ?? 0,
     scaling?.calm ?? 0,
@@ -38,8 +39,18 @@ export function longestPeriodMs({ client, requests = {}, services = {}, network 
     health.nodeMonitorGracePeriod ?? 0,
     ...Object.values(calls).flatMap((terms) => [terms?.breaker?.open ?? 0, terms?.retryPause ?? 0]),
   ]);
+  const queueTimes = [...queuesByName(queues).values()].flatMap(({ scaling, start, rebalance = 0 }) => [
+    scaling === undefined ? 0 : KEDA.calmMs,
+    (start?.takes ?? 0) + rebalance,
+  ]);
   const userPauses = Object.values(requests).map(({ retryPause = 0 }) => retryPause);
-  return Math.max(client.retryPause, network.breakers?.open ?? 0, ...userPauses, ...serviceTimes);
+  return Math.max(
+    client.retryPause,
+    network.breakers?.open ?? 0,
+    ...userPauses,
+    ...serviceTimes,
+    ...queueTimes,
+  );
 }
 
 /**

@@ -15,7 +15,12 @@ import { loadsByShard } from "../../scenario/flow/shard-loads.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
 import type { OfferedLoad } from "../../scenario/flow/work-loads.ts";
 import { callGraphOf, maxWaiting } from "../../scenario/notes/notes-on-waiting.ts";
-import { type QueueSpec, queueCount, queuesByName } from "../../scenario/parts/queues.ts";
+import {
+  mostWorkingConsumers,
+  type QueueSpec,
+  queueCount,
+  queuesByName,
+} from "../../scenario/parts/queues.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
 import { withoutPartsGivenUp } from "../../scenario/rungs.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
@@ -262,7 +267,7 @@ function consumersAsked(
   const count = queueCount(spec, scenario);
   const ofSets = (sets: number) => ({
     id,
-    capacityRps: (1000 * sets * spec.consumers) / load.heldMs,
+    capacityRps: (1000 * sets * mostWorkingConsumers(spec)) / load.heldMs,
     room: sets * (spec.depthMax ?? Number.POSITIVE_INFINITY),
   });
   const busiestRps =

@@ -2,9 +2,11 @@
  * Whether a late event has ended the growth of a wait. The kind of an event only says that it may have: more servers do not help if a pool is
  * the bottleneck. So the run must also show that the wait has stopped rising.
  */
+
 import { max, range } from "d3-array";
 import type { TimelineEvent } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import type { SteadySpan } from "./steady-span.ts";
@@ -20,9 +22,10 @@ export const ROUTE_CHANGES: readonly TimelineEvent["kind"][] = ["switch", "switc
 const RELIEVING: readonly TimelineEvent["kind"][] = ["action", "rung", "join", ...ROUTE_CHANGES];
 
 /** When an event adds capacity or sheds load. Undefined if it cannot, like an autoscaler that stops or replaces servers. */
-export function reliefMsOf(event: TimelineEvent, { services }: Scenario): number | undefined {
-  const { kind, part, atMs, servers = 0 } = event;
+export function reliefMsOf(event: TimelineEvent, { services, queues }: Scenario): number | undefined {
+  const { kind, part, atMs, servers = 0, consumers = 0 } = event;
   if (kind === "scale" && servers > 0) return atMs + (services?.[part]?.start?.takes ?? 0);
+  if (consumers > 0) return atMs + (queuesByName(queues).get(part)?.start?.takes ?? 0);
   return RELIEVING.includes(kind) ? atMs : undefined;
 }
 

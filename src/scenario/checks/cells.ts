@@ -20,7 +20,7 @@ export function checkCells(scenario: Scenario): Finding[] {
   return [
     ...Object.entries(services).flatMap(([name, service]) => [
       ...(isInCells(service)
-        ? [...checkServers(name, service, scenario), ...checkResizing(name, scenario)]
+        ? [...checkSizes(name, service, scenario), ...checkResizing(name, scenario)]
         : []),
       ...checkCallsToAll(name, service, scenario),
     ]),
@@ -39,8 +39,17 @@ export function checkCells(scenario: Scenario): Finding[] {
   ];
 }
 
-function checkServers(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
-  const path = ["services", name, "servers"];
+/** The servers with which a service begins, and the fewest that its autoscalers keep. */
+function checkSizes(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
+  const ofServers = checkServers(["services", name, "servers"], service, scenario);
+  if (service.scaling === undefined) return ofServers;
+  const { min } = service.scaling;
+  const ofMinimum = checkServers(["services", name, "scaling", "min"], { servers: min }, scenario);
+  // A minimum by place is also the default of `servers`.
+  return ofMinimum.length > 0 ? ofMinimum : ofServers;
+}
+
+function checkServers(path: KeyPath, service: Pick<ServiceSpec, "servers">, scenario: Scenario): Finding[] {
   const uses = [["sets"], ["regions"]];
   const sets = setCount(scenario);
   if (typeof service.servers === "number")

@@ -12,6 +12,7 @@ import { checkLines } from "./lines.ts";
 import { checkNamedShards } from "./named-shards.ts";
 import { checkQueueBrokers } from "./queue-brokers.ts";
 import { checkQueuePlaces } from "./queue-places.ts";
+import { checkQueueScaling } from "./queue-scaling.ts";
 import { checkDefaults, checkRequests } from "./requests.ts";
 import { checkOwnRungs } from "./rungs.ts";
 import { checkServers } from "./servers.ts";
@@ -47,6 +48,7 @@ export function checkScenario(scenario: Scenario): Finding[] {
     ...checkOwnRungs(scenario),
     ...checkQueuePlaces(scenario),
     ...checkQueueBrokers(scenario),
+    ...checkQueueScaling(scenario),
     ...checkStepCalls(scenario),
     ...checkFaults(scenario),
     ...checkActions(scenario),

@@ -1,7 +1,7 @@
 import { hasTrait } from "../../result/fault-traits.ts";
 import { homesOfSets, idcIds, setNames } from "../names.ts";
 import { neededOf } from "../parts/faults.ts";
-import { queuesByName } from "../parts/queues.ts";
+import { mostConsumers, queuesByName } from "../parts/queues.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { customNamesIn } from "../schema/custom-names.ts";
 import { choiceText } from "../schema/leaf.ts";
@@ -94,7 +94,7 @@ function checkConsumers(fault: Fault, path: KeyPath, { queues, actions }: Scenar
   const spec = queuesByName(queues).get(fault.queue);
   const uses: KeyPath = ["queues", fault.queue, "consumers"];
   if (spec === undefined || actions.some(({ set }) => set === uses.join("."))) return [];
-  const all = spec.consumers + (spec.spareConsumers ?? 0);
+  const all = mostConsumers(spec);
   if ((fault.consumers ?? 0) <= all) return [];
   return [
     contradiction([...path, "consumers"], `at most ${all}, the number of the queue's consumers`, [uses]),

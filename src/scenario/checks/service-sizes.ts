@@ -119,7 +119,7 @@ function checkServersOf(name: string, service: ServiceSpec, scenario: Scenario, 
   });
 }
 
-/** Autoscaling needs a utilisation to measure, and a service without shards, so that no data has to move. */
+/** Autoscaling needs a utilisation to measure, and a service without shards of its own, so that no data has to move. */
 function checkScaling(
   name: string,
   service: ServiceSpec,
@@ -129,8 +129,10 @@ function checkScaling(
   const { shards, threads, cores } = service;
   const path = ["services", name, "scaling"];
   const uses = (key: string): KeyPath[] => [["services", name, key]];
-  if (shards !== 1)
-    return [contradiction(path, "a service without shards, whose data would have to move", uses("shards"))];
+  if (shards !== 1 && shards !== "sets") {
+    const expected = "a service without shards, whose data would have to move, or with `shards: sets`";
+    return [contradiction(path, expected, uses("shards"))];
+  }
   for (const direction of ["up", "down"] as const) {
     const { policies = [] } = scaling[direction] ?? {};
     const unclear = policies.findIndex(
@@ -153,7 +155,8 @@ function checkScaling(
   const hosts = (namedServers({ regions }, service)?.filter((servers) => servers > 0) ?? regions).length;
   const min = totalOf(scaling.min);
   const max = totalOf(scaling.max);
-  if (typeof scaling.min === "number" && min < hosts)
+  // `checkCells` counts the servers in sets.
+  if (typeof scaling.min === "number" && shards === 1 && min < hosts)
     return [contradiction([...path, "min"], `at least ${hosts}: one in each region`, [["regions"]])];
   if (max > SERVERS_MAX) return [contradiction([...path, "max"], `at most ${SERVERS_MAX} servers`)];
   return max >= min ? [] : [contradiction([...path, "max"], "at least min", [[...path, "min"]])];

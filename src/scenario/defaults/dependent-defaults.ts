@@ -1,13 +1,17 @@
-import { withBatches } from "../parts/queues.ts";
+import { withBatches, withFirstConsumers } from "../parts/queues.ts";
 import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 import { withoutIdlePrice } from "./idle-price.ts";
 
-/** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, where their servers begin, the queues and health checks of services, and whether their pools wait. */
+/** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, where their servers and consumers begin, the queues and health checks of services, and whether their pools wait. */
 export function withDependentDefaults(scenario: Scenario, tree: SourceNode): Scenario {
   const { queues, services } = scenario;
-  const all = { ...withoutIdlePrice(scenario, tree), queues: withBatches(queues) };
+  const hasConsumers = (name: string) => isWritten(nodeAt(tree, ["queues", name, "consumers"]));
+  const all = {
+    ...withoutIdlePrice(scenario, tree),
+    queues: withFirstConsumers(withBatches(queues), hasConsumers),
+  };
   if (services === undefined) return all;
   const completed = Object.entries(services).map(([name, service]) => {
     const has = (...path: string[]) => isWritten(nodeAt(tree, ["services", name, ...path]));

@@ -2,6 +2,7 @@ import { hasTrait } from "../../result/fault-traits.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { operationsOf, type WorkStep } from "../flow/operations.ts";
 import { activeFaults } from "../names.ts";
+import { queuesByName } from "../parts/queues.ts";
 import { customTraffic } from "../parts/traffic.ts";
 import { usualCallTimeout } from "../patience.ts";
 import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
@@ -46,6 +47,9 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   const ofStarts = Object.entries(services).flatMap(([name, { scaling, start }]) =>
     start.takes === 0 && (scaling !== undefined || isUpdated(name)) ? [`services.${name}.start.takes`] : [],
   );
+  const ofConsumers = [...queuesByName(scenario.queues)].flatMap(([name, { scaling }]) =>
+    scaling === undefined ? [] : `queues.${name}.start.takes`,
+  );
   const hasClosedClients = Object.keys(requests).some(
     (name) => customTraffic(scenario.traffic, name)?.closed !== undefined,
   );
@@ -53,9 +57,15 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   // A scenario that describes a cache, but not its hit rate, gets that of the 2015 gala.
   const hasCache = scenario.defaults === "neutral" && sets.cache.hit > 0;
   const ofCache = hasCache && readsFromSets(scenario) ? ["sets.cache.hit"] : [];
-  const silent = [...OF_USERS, ...ofClients, ...ofServices, ...ofStarts, ...ofCache, ...ofComponents].filter(
-    isOmitted,
-  );
+  const silent = [
+    ...OF_USERS,
+    ...ofClients,
+    ...ofServices,
+    ...ofStarts,
+    ...ofConsumers,
+    ...ofCache,
+    ...ofComponents,
+  ].filter(isOmitted);
   if (scenario.defaults !== "neutral" || !isOmitted("network.callTimeout")) return { ...scenario, silent };
   const network = { ...scenario.network, callTimeout: usualCallTimeout(scenario) };
   return { ...scenario, network, silent: [...silent, "network.callTimeout"] };

@@ -1,6 +1,6 @@
 import { mapId } from "../../result/component-id.ts";
 import { countText } from "../../result/number-text.ts";
-import { isBuiltIn, queuesByName } from "../parts/queues.ts";
+import { hasOwners, isBuiltIn, mostConsumers, queuesByName } from "../parts/queues.ts";
 import type { PartsInUse } from "../tested/parts-in-use.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 import { MODES } from "./modes.ts";
@@ -13,9 +13,10 @@ import { queueName } from "./reach.ts";
 export function consumerParts({ scenario, queues }: PartsInUse): Part[] {
   return [...queuesByName(scenario.queues)].flatMap(([queue, spec]): Part[] => {
     if (isBuiltIn(queue, spec) || !queues.has(queue)) return [];
-    const { spareConsumers = 0, sessionTimeout = 0, visibilityTimeout = 0 } = spec;
-    const all = spec.consumers + spareConsumers;
-    const some = all < NO_LIMIT ? `One of ${countText(all)} consumers` : "One consumer";
+    const { sessionTimeout = 0, visibilityTimeout = 0, rebalance = 0 } = spec;
+    const all = mostConsumers(spec);
+    const isFixed = all < NO_LIMIT && spec.scaling === undefined;
+    const some = isFixed ? `One of ${countText(all)} consumers` : "One consumer";
     return queueCopies(scenario, queue, spec).map(({ name, target, ...copy }) => ({
       ...copy,
       group: "consumer",
@@ -24,7 +25,7 @@ export function consumerParts({ scenario, queues }: PartsInUse): Part[] {
       reachedAs: [queueName(queue)],
       share: all === 1 ? 1 : 0,
       isOfSets: all === 1 && copy.set !== undefined,
-      takeoverMs: failoverMs(Math.max(sessionTimeout, visibilityTimeout)),
+      takeoverMs: failoverMs(Math.max(sessionTimeout, visibilityTimeout) + (hasOwners(spec) ? rebalance : 0)),
       modes: MODES.consumer,
       targets: [{ ...target, consumers: 1 }],
     }));

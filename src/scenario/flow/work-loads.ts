@@ -16,7 +16,7 @@ import type { Span } from "../../result/span.ts";
 import { cachedShare } from "../databases/queries.ts";
 import { activeActions, valuesByHand } from "../names.ts";
 import { settingOfQueue } from "../parts/actions.ts";
-import { isBuiltIn, type QueueSpec, queueCount, queuesByName } from "../parts/queues.ts";
+import { isBuiltIn, mostConsumers, type QueueSpec, queueCount, queuesByName } from "../parts/queues.ts";
 import { retriesOf, triesOfUser } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
 import { callsOfKinds, kindsOfWork, serviceOf } from "../services/work.ts";
@@ -183,7 +183,7 @@ function consumerCalls(scenario: Scenario, bound: LoadBound, loads: WorkLoads): 
     if (called === undefined) return [];
     const byHand = bound.kind === "peak" ? valuesByHand(scenario, settingOfQueue(name)) : [];
     const consumers = Math.min(
-      Math.max(spec.consumers, ...byHand),
+      Math.max(mostConsumers(spec), ...byHand),
       spec.consumersMax ?? Number.POSITIVE_INFINITY,
     );
     const capacityRps = (1000 * queueCount(spec, scenario) * consumers) / called.heldMs;

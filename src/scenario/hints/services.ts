@@ -37,7 +37,7 @@ function withoutMetric(rule: JsonRecord): { scaling: JsonRecord; note?: string }
   if (metric !== "queueDepth") return { scaling: rule };
   return {
     scaling: { ...others, by: "threads" },
-    note: "scaling by the depth of a queue is not simulated. The closest substitute is the utilisation of the threads that work for its consumers",
+    note: "only the consumers of a queue scale by its depth, with `queues.NAME.scaling`. For a service, the closest substitute is the utilisation of its threads",
   };
 }
 

@@ -9,7 +9,7 @@ import { setCount, valuesByHand } from "../names.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
 import { totalOf } from "../parts/access.ts";
 import { settingOfQueue } from "../parts/actions.ts";
-import { queuesByName } from "../parts/queues.ts";
+import { mostConsumers, type QueueSpec, queuesByName } from "../parts/queues.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
 import { mostServers, type ServiceSpec, serverCount } from "../services/work.ts";
 import type { Price } from "../units/price.ts";
@@ -42,7 +42,7 @@ export function billOf(scenario: AnyScenario): Bill | undefined {
 }
 
 /**
- * What a change adds to the bill; undefined without prices. A service is billed at its most servers. But its fewest run all the time, so the
+ * What a change adds to the bill; undefined without prices. A service or a queue is billed at its most servers or consumers. But its fewest run all the time, so the
  * larger of the two increases counts.
  */
 export function addedCost(before: Scenario, after: Scenario): number | undefined {
@@ -56,8 +56,24 @@ export function addedCost(before: Scenario, after: Scenario): number | undefined
     const ofFewest = isNewRule ? 0 : fewestServers(after, service) - fewestServers(before, earlier);
     return Math.max(0, ofFewest - Math.max(0, ofMost)) * (serverPriceOf(after, name)?.amount ?? 0);
   });
-  return billAfter.total - billBefore.total + unbilled;
+  return (
+    billAfter.total -
+    billBefore.total +
+    unbilled +
+    unbilledConsumers(before, after) * (after.costs?.consumer?.amount ?? 0)
+  );
 }
+
+/** The consumers by which the minima of autoscalers grow more than their maxima. */
+const unbilledConsumers = (before: Scenario, after: Scenario): number =>
+  sum(queuesByName(after.queues), ([name, spec]) => {
+    const earlier = queuesByName(before.queues).get(name);
+    if (spec.scaling === undefined || earlier?.scaling === undefined) return 0;
+    const ofMost = billedConsumers(after, name, spec) - billedConsumers(before, name, earlier);
+    const ofFewest =
+      allQueues(spec, after) * spec.scaling.min - allQueues(earlier, before) * earlier.scaling.min;
+    return Math.max(0, ofFewest - Math.max(0, ofMost));
+  });
 
 /** The price of one server of a service; undefined without one. The machines of `databases` have other prices. */
 export function serverPriceOf({ services, costs }: Scenario, serviceName: string): Price | undefined {
@@ -70,6 +86,13 @@ const billedServers = (scenario: Scenario, name: string, service: ServiceSpec): 
 
 const fewestServers = (scenario: Scenario, service: ServiceSpec): number =>
   service.scaling ? totalOf(service.scaling.min) : serverCount(service, scenario);
+
+/** Sets that join during the run have their queues, too. */
+const allQueues = ({ isShared }: QueueSpec, scenario: Scenario): number =>
+  isShared ? 1 : setCount(scenario);
+
+const billedConsumers = (scenario: Scenario, name: string, spec: QueueSpec): number =>
+  allQueues(spec, scenario) * Math.max(mostConsumers(spec), ...valuesByHand(scenario, settingOfQueue(name)));
 
 interface Part {
   of: string;
@@ -141,11 +164,9 @@ function carrierLinksIn(scenario: Scenario): Part[] {
 /** Consumers that stand by for lack of partitions cost money, too. */
 function consumersIn(scenario: Scenario): Part[] {
   const hasEffect = effectsIn(scenario);
-  const count = sum(queuesByName(scenario.queues), ([name, { consumers, spareConsumers = 0, isShared }]) => {
-    const written = Math.max(consumers + spareConsumers, ...valuesByHand(scenario, settingOfQueue(name)));
-    return written < NO_LIMIT && hasEffect(`queues.${name}`)
-      ? written * (isShared ? 1 : setCount(scenario))
-      : 0;
+  const count = sum(queuesByName(scenario.queues), ([name, spec]) => {
+    const billed = billedConsumers(scenario, name, spec);
+    return mostConsumers(spec) < NO_LIMIT && hasEffect(`queues.${name}`) ? billed : 0;
   });
   return count === 0 ? [] : [{ of: "consumers", count, price: scenario.costs?.consumer }];
 }

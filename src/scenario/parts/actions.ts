@@ -56,7 +56,12 @@ const SETTINGS = {
 /** Settings of parts that a scenario names, which an action can change: `*` stands for the name. */
 const NAMED = {
   "queues.*.consumers": part(
-    positive(count, whatIf("New number of consumers of the queue, in each set")),
+    positive(
+      count,
+      whatIf(
+        "New number of consumers of the queue, in each set. With `scaling`, the autoscaler continues from this number, and the end of the action changes nothing",
+      ),
+    ),
     ({ queues }) => ["wallet", ...queues].map(settingOfQueue),
     (to, [queue = ""]) => [queue, `${count.print(to)} ${to === 1 ? "consumer" : "consumers"}`],
   ),

@@ -415,10 +415,10 @@ const scalingSchema = z.strictObject({
     { max: 10_000 },
   ).optional(),
   min: serverCounts(
-    "Minimum number of servers: in total, or in each region or data centre, as in {us: 4, eu: 1}. A service without `servers` starts with this number",
+    "Minimum number of servers: in total, or in each region or data centre, as in {us: 4, eu: 1}. A service without `servers` starts with this number, and so does a set that joins later",
   ),
   max: serverCounts(
-    "Maximum number of servers: in total, or in each region or data centre, as in {us: 12, eu: 12}. A total is split over the regions in the same way as `servers`",
+    "Maximum number of servers: in total, or in each region or data centre, as in {us: 12, eu: 12}. A total is split over the regions and sets in the same way as `servers`. Each region or set has its own autoscaler",
   ),
   replaceAfter: positive(
     duration,

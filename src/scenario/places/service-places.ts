@@ -50,7 +50,7 @@ function serversForCells(
   all: ServerCounts | undefined,
 ): number[] | number {
   const named = namedServers(scenario, service);
-  if (typeof all !== "number") return named ?? 0;
+  if (typeof all !== "number") return namedServers(scenario, { servers: all }) ?? 0;
   return named === undefined ? all : distributeByShares(all, sharesOfServers(scenario, service));
 }
 

@@ -4,7 +4,7 @@ import { power } from "../../kernel/power.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { limitedQueue } from "../budgets/limited-queue.ts";
 import { busiestSetShare } from "../failures/sets.ts";
-import { estimateLoad, type LoadEstimate, utilisationOf } from "../flow/flow.ts";
+import { busyPlaces, estimateLoad, type LoadEstimate, utilisationOf } from "../flow/flow.ts";
 import { messagesTo } from "../flow/operations.ts";
 import { begunIn } from "../flow/rates.ts";
 import { skewOfSets } from "../flow/set-loads.ts";
@@ -14,10 +14,10 @@ import { activeActions, activeFaults, valuesByHand } from "../names.ts";
 import { settingOfQueue } from "../parts/actions.ts";
 import { BANK } from "../parts/bank.ts";
 import { faultTarget } from "../parts/faults.ts";
-import { isBuiltIn, type QueueSpec, queueCount } from "../parts/queues.ts";
+import { isBuiltIn, mostWorkingConsumers, type QueueSpec, queueCount } from "../parts/queues.ts";
 import type { Budget, Fault, Scenario } from "../scenario.ts";
 import { isBuiltInBank } from "../steps.ts";
-import { NO_LIMIT } from "../units/unit.ts";
+import { type Count, NO_LIMIT } from "../units/unit.ts";
 import { crowdingOfSets } from "./crowded-set.ts";
 import { callMsDuring } from "./partners.ts";
 import { BUSY_MIN } from "./pools.ts";
@@ -59,7 +59,7 @@ export interface QueueFacts {
   readonly faults: readonly (Fault & { readonly forMs: number })[];
   /** The faults that slow the consumers, each with the time that a message then takes. */
   readonly slowdowns: readonly (Fault & { readonly messageMs: number; readonly forMs: number })[];
-  /** The numbers of consumers that actions set. */
+  /** The numbers of consumers that actions set, and the most of an autoscaler. */
   readonly consumersAfterActions: readonly number[];
   /** The rate of messages from which a backlog grows, in the whole instance, at its busiest owner or at its external service. */
   readonly capacityPerMs: number;
@@ -71,8 +71,9 @@ export function queueFacts(
   scenario: Scenario,
   flow: LoadEstimate,
   name: string,
-  spec: QueueSpec,
+  written: QueueSpec,
 ): QueueFacts {
+  const spec = asAtPeak(scenario, flow, name, written);
   const { run, partners, bank, queues } = scenario;
   // The built-in wallet queue calls the built-in bank without naming it.
   const calls = name === "wallet" && isBuiltInBank(BANK, scenario) ? BANK : spec.calls;
@@ -126,9 +127,23 @@ export function queueFacts(
     capacityPerMs,
     faults,
     slowdowns,
-    consumersAfterActions: valuesByHand(scenario, settingOfQueue(name)),
+    consumersAfterActions: [
+      ...valuesByHand(scenario, settingOfQueue(name)),
+      ...(spec.scaling ? [mostWorkingConsumers(written)] : []),
+    ],
     mayHaveBacklog:
       skew * ratePerMs >= BUSY_MIN * capacityPerMs || faults.length > 0 || hasAction(scenario, name, calls),
+  };
+}
+
+/** A backlog matters most at the peak, when an autoscaler has about as many consumers as are busy. */
+function asAtPeak(scenario: Scenario, flow: LoadEstimate, name: string, spec: QueueSpec): QueueSpec {
+  const load = flow.queues.get(name);
+  if (spec.scaling === undefined || load === undefined) return spec;
+  const busy = Math.ceil(busyPlaces(load) * (spec.isShared ? 1 : busiestSetShare(scenario)));
+  return {
+    ...spec,
+    consumers: Math.min(mostWorkingConsumers(spec), Math.max(1, spec.scaling.min, busy)) as Count,
   };
 }
 

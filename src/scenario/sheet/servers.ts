@@ -1,8 +1,10 @@
 /** The servers of a resource while an autoscaler or an action changes their number. */
+
 import { mean, min, sum } from "d3-array";
 import { valueByHandAt } from "../names.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import { settingOfQueue } from "../parts/actions.ts";
+import { mostConsumers } from "../parts/queues.ts";
 import { serversPerShard } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
@@ -20,6 +22,7 @@ export function serversWith(scenario: Scenario, resource: Resource, total: Serve
 /** The most servers or consumers that a resource has at its peak. */
 export function mostServersOf(scenario: Scenario, demand: Demand): number {
   const { service, queue, name, servers, peakMs } = demand;
+  if (queue?.scaling !== undefined) return mostConsumers(queue);
   if (queue !== undefined) return valueByHandAt(scenario, settingOfQueue(name), peakMs) ?? servers;
   if (service === undefined) return servers;
   const { scaling } = scenario.services?.[service] ?? {};

@@ -1,4 +1,5 @@
 /** Why each part of a purchase is needed. That takes no run: the search has its misses, and the estimate its arithmetic. */
+
 import { groups, least, min } from "d3-array";
 import {
   type CaseResult,
@@ -20,6 +21,7 @@ import { countIn, type Layout, type Layouts, TODAY, withCounts } from "./layout.
 import type { Purchase } from "./purchases.ts";
 import { shortageOf } from "./shortage.ts";
 import type { Size } from "./size.ts";
+import { scaledService } from "./size.ts";
 
 type Explained = Pick<Purchase, "layout" | "estimate" | "misses">;
 
@@ -96,7 +98,7 @@ function firstStrainMs(arithmetic: Arithmetic, minimum: Size): number {
     .filter(minimum.relieves)
     .map(({ series, series: [first = 0], servers, each }) => {
       const isShortAtStart =
-        first > (usual.scenario.services?.[minimum.scales ?? ""]?.scaling?.target ?? 1) * servers * each;
+        first > (scaledService(usual.scenario, minimum)?.scaling?.target ?? 1) * servers * each;
       return isShortAtStart ? 0 : series.findIndex((amount) => amount > STEADY_MAX * first);
     });
   // Without any rise, the minimum is for a failure, which may come at any time.

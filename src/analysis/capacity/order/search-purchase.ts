@@ -55,7 +55,7 @@ export function enlargedBehind(
   const complete = layouts.completed(layout);
   const grown = (sizes: readonly Size[]) => {
     const factorOf = (size: Size) => Math.min(GROWTH_MAX, Math.max(growth, behind.get(size) ?? 0));
-    const counts = new Map(sizes.map((size) => [size, factorOf(size) * countIn(complete, size)]));
+    const counts = new Map(sizes.map((size) => [size, factorOf(size) * countIn(complete, size) || 1]));
     return layouts.withRoom(enlargedAll(layouts, layout, counts));
   };
   const sizes = [...behind.keys()];

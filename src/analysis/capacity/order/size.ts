@@ -2,6 +2,7 @@ import type { Overrides } from "../../../result/override-path.ts";
 import type { SizeWords } from "../../../result/parts/kinds.ts";
 import type { ResourceId } from "../../../result/parts/utilisation.ts";
 import { enlarges, type SizeParameter } from "../../../scenario/parameters/levers.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import type { ServiceSpec } from "../../../scenario/services/work.ts";
 
 /** Servers in a region, or in a campus that the file names. */
@@ -21,13 +22,13 @@ export interface Size extends Required<SizeWords> {
   readonly places?: readonly Place[];
   /** The service, if each set has its own servers of it. */
   readonly inSets?: ServiceSpec;
-  /** The service whose scaling rule it limits. */
+  /** The key of the service or queue whose scaling rule it limits: "services.web". */
   readonly scales?: string;
   /** For the limit of a scaling rule: words for the servers with which the service starts, which rise with the minimum. */
   readonly wordsAtStart?: SizeWords;
   /** For a size that an action sets: the key of the size before it. */
   readonly follows?: string;
-  /** For partitions: the key of the consumers, with which they grow. */
+  /** For partitions: the key of the consumers, or the `scales` of their limits, with which they grow. */
   readonly growsWith?: string;
   /** For all but servers, and sizes with `overridesAt`. */
   readonly lever?: SizeParameter;
@@ -54,6 +55,10 @@ export function sizeOfLever(lever: SizeParameter): Size {
 
 export const isOfService = (name: string, resource: ResourceId): boolean =>
   resource.kind.family === "services" && resource.name === name;
+
+/** The service whose scaling rule a size limits, if any. */
+export const scaledService = ({ services = {} }: Scenario, size: Size | undefined): ServiceSpec | undefined =>
+  Object.entries(services).find(([name]) => size?.scales === `services.${name}`)?.[1];
 
 export const isPool = ({ key, follows = key }: Size): boolean => follows.endsWith(".pool");
 

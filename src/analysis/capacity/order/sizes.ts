@@ -13,7 +13,7 @@ import { type ResourceLoad, resourceLoads } from "../../../scenario/parameters/c
 import { extraCost, type SizeParameter, sizeParametersAt } from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
 import { settingOfQueue } from "../../../scenario/parts/actions.ts";
-import { queuesByName } from "../../../scenario/parts/queues.ts";
+import { type QueueSpec, queuesByName } from "../../../scenario/parts/queues.ts";
 import { accessServersByRegion, clustersOfCampus } from "../../../scenario/places/campus-weights.ts";
 import { regionOfServers } from "../../../scenario/places/new-servers.ts";
 import { namedCampuses, serversPerShard } from "../../../scenario/places/service-places.ts";
@@ -23,6 +23,7 @@ import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
 import { PARTITIONS } from "../../../scenario/sheet/resource.ts";
 import { NO_LIMIT } from "../../../scenario/units/unit.ts";
+import { limitOverrides } from "../../changes/settings/consumer-scaling.ts";
 import { peakOf } from "../../experiment/peaks.ts";
 import { serversOfLabel } from "../findings.ts";
 import { hasOneThread, limitsOf, shardsOf } from "./limits.ts";
@@ -67,25 +68,53 @@ export function sizesAt(scenario: Scenario, loads: readonly ResourceLoad[]): Siz
       .map(sizeOfLever)
       .flatMap((size) => [size, ...setByHand(scenario, size)]),
     ...limitsOf(scenario, levers),
-  ].filter(({ key, today }) => today > 0 && !isUndescribed(scenario, key));
+  ].filter(
+    ({ key, today, scales }) =>
+      (today > 0 || (scales?.startsWith("queues.") ?? false)) && !isUndescribed(scenario, key),
+  );
 }
 
 /** More slots in a queue would only fill up later. */
 function sizesOfQueue(scenario: Scenario, lever: SizeParameter): Size[] {
   if (!lever.kinds.some(({ mayLag }) => mayLag)) return [];
-  const consumers = settingOfQueue(lever.name ?? "");
+  const { name = "" } = lever;
+  const consumers = settingOfQueue(name);
   const size: Size = {
     ...sizeOfLever(lever),
-    relieves: ({ kind, name }) =>
-      kind.family === "queues" && kind !== PARTITIONS && memberName(name) === lever.name,
+    relieves: ({ kind, name: queue }) =>
+      kind.family === "queues" && kind !== PARTITIONS && memberName(queue) === name,
   };
+  const spec = queuesByName(scenario.queues).get(name) as QueueSpec;
+  const scales = `queues.${name}`;
   if (lever.key !== consumers) {
     // More partitions alone help only if they keep consumers idle.
-    const hasIdle = Boolean(queuesByName(scenario.queues).get(lever.name ?? "")?.spareConsumers);
-    return [{ ...size, growsWith: consumers, ...(!hasIdle && { relieves: () => false }) }];
+    const hasIdle = Boolean(spec.spareConsumers);
+    return [
+      { ...size, growsWith: spec.scaling ? scales : consumers, ...(!hasIdle && { relieves: () => false }) },
+    ];
   }
-  return [size, ...setByHand(scenario, size)];
+  if (spec.scaling === undefined) return [size, ...setByHand(scenario, size)];
+  const { min, max } = spec.scaling;
+  // A maximum beyond the partitions has no effect, so a purchase of these comes first.
+  const reached = Math.max(min, Math.min(max, spec.consumersMax ?? max));
+  return Object.entries({ min, max: reached }).map(
+    ([end, today]): Size => ({
+      ...limitOfRule(scales, end, size),
+      today,
+      unit: 1,
+      relieves: size.relieves,
+      overridesAt: (count) =>
+        end === "max" && count <= max ? [] : limitOverrides(name, spec, { [end]: count }),
+    }),
+  );
 }
+
+/** @param scales the key of the service or queue */
+const limitOfRule = (scales: string, end: string, words: Required<SizeWords>) => ({
+  key: `${scales}.scaling.${end}`,
+  ...mapWords(words, (text) => `${text} (scaling ${end === "min" ? "minimum" : "maximum"})`),
+  scales,
+});
 
 /** More sets or larger ones: for each resource the cheaper way, and without prices the larger set. */
 function sizesOfSets(scenario: Scenario, levers: readonly SizeParameter[]): Size[] {
@@ -127,7 +156,7 @@ function serverWordsIn({ words = {} }: Scenario, service: string): Required<Size
   return serversOfLabel(typeof word === "string" ? word : service);
 }
 
-/** A scaling rule may stop too early, or start from too few servers for a sudden spike. Limits by place have a size for each region. */
+/** A scaling rule may stop too early, or start from too few servers for a sudden spike. Limits by place, and those of sets, have a size for each region. */
 function scalingLimits(
   scenario: Scenario,
   name: string,
@@ -137,12 +166,10 @@ function scalingLimits(
   const { min = 0, max = 0 } = service.scaling ?? {};
   return Object.entries({ min, max }).flatMap(([end, limit]): Size[] => {
     const own = {
-      key: `services.${name}.scaling.${end}`,
-      ...mapWords(words, (text) => `${text} (scaling ${end === "min" ? "minimum" : "maximum"})`),
-      scales: name,
+      ...limitOfRule(`services.${name}`, end, words),
       wordsAtStart: mapWords(words, (text) => `${text} (at the start)`),
     };
-    if (typeof min === "number" && typeof max === "number")
+    if (typeof min === "number" && typeof max === "number" && !isInCells(service))
       return [{ ...own, today: totalOf(limit), unit: 1, relieves: (load) => isOfService(name, load) }];
     const placed = { ...service, servers: byPlace(scenario, service, limit) };
     return serviceServers(scenario, name, words, placed).map((size) => ({ ...size, ...own }));

@@ -143,7 +143,9 @@ class Trim<Tried extends Trial> {
   private priceOf(layout: Layout): number {
     const { layouts } = this.search;
     const bought = layouts.withRealLimits(layout);
-    return layouts.priceOf(layout) ?? sum(layouts.sizes, (size) => countIn(bought, size) / size.today - 1);
+    return (
+      layouts.priceOf(layout) ?? sum(layouts.sizes, (size) => countIn(bought, size) / (size.today || 1) - 1)
+    );
   }
 
   private savingOf(steps: readonly Step[]): number {

@@ -10,6 +10,7 @@ import { callChanges, missingBreakers } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
 import { sharedCaches } from "./cold-caches.ts";
 import { connectionChanges } from "./connections.ts";
+import { consumerScalingChanges } from "./consumer-scaling.ts";
 import { fewerConsumers, sharedPartitions, withoutRepeats } from "./consumers.ts";
 import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
 import { databaseChanges } from "./databases.ts";
@@ -45,6 +46,7 @@ export function settingChanges(scenario: Scenario, result: Result): SettingChang
     ...connectionChanges(scenario, result),
     ...moreFrequentChecks(scenario),
     ...autoscalingChanges(scenario, result),
+    ...consumerScalingChanges(scenario, result),
     ...independentChecks(scenario, result),
     ...saferRemovals(scenario, result),
     ...warmUp,

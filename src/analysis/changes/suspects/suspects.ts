@@ -1,4 +1,5 @@
 /** The suspects of a search for causes. Each function lists one kind; `../../causes/suspect-stages.ts` has their order. */
+
 import { min } from "d3-array";
 import { isHiddenLimit } from "../../../findings/run/shortage.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
@@ -37,6 +38,7 @@ import { costlyHedges } from "../settings/hedges.ts";
 import { shortHolds } from "../settings/holds.ts";
 import { queuesWithPoison } from "../settings/queues-and-retries.ts";
 import { shortQueues } from "../settings/short-queues.ts";
+import { consumerSuspects } from "./consumer-suspects.ts";
 import { slowReturnMs } from "./slow-return.ts";
 
 /** A possible cause, and the overrides that remove it. */
@@ -191,7 +193,11 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
       suspectOf(name, [`${serviceKey(service, scenario.services?.[service])}.start.takes=0s`]),
     );
   });
-  return [...scaleDowns, ...upcomingScaleDowns, ...maximums, ...startTimes];
+  const ofConsumers = consumerSuspects(scenario, result).map(({ name, overrides, sinceMs }) => ({
+    ...suspectOf(name, overrides),
+    sinceMs,
+  }));
+  return [...scaleDowns, ...upcomingScaleDowns, ...maximums, ...startTimes, ...ofConsumers];
 }
 
 /** Services whose servers need time to start, and that scaled up in the run, or came back late after a fault. */

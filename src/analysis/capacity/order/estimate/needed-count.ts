@@ -19,7 +19,7 @@ import { type Count, NO_LIMIT } from "../../../../scenario/units/unit.ts";
 import { PART_WINDOW_MS } from "../../../../scenario/windows.ts";
 import { countIn, type Layout, type Layouts } from "../layout.ts";
 import { isPool, SET_COUNT, type Size } from "../size.ts";
-import { allowedAgeMs, oldestAgeMs } from "./backlog.ts";
+import { allowedAgeMs, oldestAgeMs, scaledAgeMs } from "./backlog.ts";
 import type { Situation } from "./situations.ts";
 import { isQueuedFor, waitsFit } from "./waits.ts";
 
@@ -182,19 +182,28 @@ function keptServers({ situation, demand }: Question): number {
   return min(servers, (count, step) => ((demand.series[step] ?? 0) >= demand.peak ? count : undefined)) ?? 0;
 }
 
-function neededConsumers({ situation, demand, level }: Question): number {
+function neededConsumers({ size, situation, demand, level }: Question): number {
   const { queue, name } = demand;
   // The file's faults stop consumers at their own times, which the backlog follows.
   if (queue === undefined || situation.fault !== undefined) return 0;
   const allowedMs = (level.isSafe ? AGE_SHARE : 1) * allowedAgeMs(situation.scenario, name);
-  return leastCount((consumers) => {
-    const partitions = queue.consumersMax && Math.max(consumers, queue.consumersMax);
-    const working = workingConsumers(queue, consumers - situation.lostOf(demand, consumers), partitions);
-    return (
-      oldestAgeMs(situation, demand, level.utilisationMax * working, level.isSafe ? allowedMs : 0) <=
-      allowedMs
-    );
-  });
+  const stopsMs = level.isSafe ? allowedMs : 0;
+  const partitionsFor = (consumers: number) => queue.consumersMax && Math.max(consumers, queue.consumersMax);
+  const capacityWith = (consumers: number, partitions = partitionsFor(consumers)) =>
+    level.utilisationMax *
+    workingConsumers(queue, consumers - situation.lostOf(demand, consumers), partitions);
+  const fixed = leastCount(
+    (consumers) => oldestAgeMs(situation, demand, capacityWith(consumers), stopsMs) <= allowedMs,
+  );
+  const { scaling } = queue;
+  if (scaling === undefined || fixed === 0 || !isScalingMinimum(size)) return fixed;
+  const partitions = partitionsFor(fixed);
+  const keepsUp = (min: number) => {
+    const rule = { ...scaling, min, max: Math.max(fixed, scaling.max) };
+    const consumers = { rule, partitions, capacityWith: (count: number) => capacityWith(count, partitions) };
+    return scaledAgeMs(situation, demand, consumers, stopsMs) <= allowedMs;
+  };
+  return keepsUp(scaling.min) ? 0 : leastCount((min) => min >= fixed || (min > scaling.min && keepsUp(min)));
 }
 
 function neededPool({ situation, demand, level }: Question): number {

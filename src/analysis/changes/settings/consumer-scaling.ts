@@ -1,0 +1,122 @@
+/** Changes of the autoscalers of queues: a higher maximum, and a higher minimum. */
+
+import { range } from "d3-array";
+import { allDigitsText } from "../../../result/number-text.ts";
+import type { Overrides } from "../../../result/override-path.ts";
+import type { Result } from "../../../result/result.ts";
+import { listText } from "../../../result/text/listed.ts";
+import { busiestSetShare } from "../../../scenario/failures/sets.ts";
+import { busyPlaces, estimateLoad } from "../../../scenario/flow/flow.ts";
+import {
+  CONSUMERS_MAX,
+  type ConsumerScaling,
+  consumersOverride,
+  firstConsumers,
+  mostWorkingConsumers,
+  PARTITIONS_MAX,
+  type QueueSpec,
+  queuesByName,
+} from "../../../scenario/parts/queues.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { workingConsumers } from "../../../scenario/sheet/resource.ts";
+import type { SettingChange } from "./change.ts";
+
+/** The utilisation that consumers are sized for at the peak. */
+const UTILISATION = 0.8;
+
+/** A queue whose autoscaler has added consumers in a run, or would have needed to. */
+export interface GrowingQueue {
+  readonly name: string;
+  readonly spec: QueueSpec;
+  readonly rule: ConsumerScaling;
+  /** The consumers that the peak needs. */
+  readonly needed: number;
+  /** When the autoscaler first added consumers; undefined if it never did. */
+  readonly grewAtMs: number | undefined;
+}
+
+export function growingQueues(scenario: Scenario, { timeline }: Result): GrowingQueue[] {
+  return [...queuesByName(scenario.queues)].flatMap(([name, spec]) => {
+    if (spec.scaling === undefined) return [];
+    const needed = neededAtPeak(scenario, name, spec);
+    const grewAtMs = timeline.find(({ part, consumers = 0 }) => part === name && consumers > 0)?.atMs;
+    return grewAtMs === undefined && needed <= mostWorkingConsumers(spec)
+      ? []
+      : { name, spec, rule: spec.scaling, needed, grewAtMs };
+  });
+}
+
+/** No number is enough for a hot partition. The consumers that evenly spread messages would need stand in for it. */
+function neededAtPeak(scenario: Scenario, name: string, spec: QueueSpec): number {
+  const load = estimateLoad(scenario).queues.get(name) ?? { loads: [] };
+  const wanted = (busyPlaces(load) * (spec.isShared ? 1 : busiestSetShare(scenario))) / UTILISATION;
+  const { consumersMax } = spec;
+  const most = consumersMax === undefined ? CONSUMERS_MAX : PARTITIONS_MAX;
+  const least = Math.min(most, Math.max(1, Math.ceil(wanted)));
+  const isEnough = (count: number) =>
+    workingConsumers(spec, count, consumersMax && Math.max(count, consumersMax)) >= wanted;
+  return range(least, most + 1).find(isEnough) ?? least;
+}
+
+/** The overrides of an autoscaler's limits. The queue begins with at least its minimum. */
+export function limitOverrides(
+  name: string,
+  spec: QueueSpec,
+  limits: Partial<Pick<ConsumerScaling, "min" | "max">>,
+): Overrides {
+  const { min = 0 } = limits;
+  return [
+    ...Object.entries(limits).map(
+      ([end, count]) => `queues.${name}.scaling.${end}=${consumersOverride(spec, count)}`,
+    ),
+    ...(min > firstConsumers(spec) ? [`queues.${name}.consumers=${consumersOverride(spec, min)}`] : []),
+  ];
+}
+
+/** What lets an autoscaler reach this number of consumers: a higher maximum, and more partitions. */
+export function roomFor(
+  { name, spec, rule }: GrowingQueue,
+  count: number,
+): { what: string[]; overrides: Overrides } {
+  const { consumersMax: partitions = count } = spec;
+  const more = Math.min(count, PARTITIONS_MAX);
+  const changes = [
+    ...(count > rule.max
+      ? [
+          {
+            what: `a maximum of ${consumersText(count, name, rule.max)}`,
+            overrides: limitOverrides(name, spec, { max: count }),
+          },
+        ]
+      : []),
+    ...(more > partitions
+      ? [
+          {
+            what: `${allDigitsText(more)} partitions of ${name} instead of ${allDigitsText(partitions)}`,
+            overrides: [`queues.${name}.partitions=${more}`],
+          },
+        ]
+      : []),
+  ];
+  return { what: changes.map(({ what }) => what), overrides: changes.flatMap(({ overrides }) => overrides) };
+}
+
+const consumersText = (count: number, queue: string, today: number): string =>
+  `${allDigitsText(count)} ${count === 1 ? "consumer" : "consumers"} of ${queue} instead of ${allDigitsText(today)}`;
+
+export function consumerScalingChanges(scenario: Scenario, result: Result): SettingChange[] {
+  return growingQueues(scenario, result).flatMap((queue) => {
+    const { name, spec, rule, needed } = queue;
+    const room = roomFor(queue, needed);
+    const withMinimum = (min: number): SettingChange => ({
+      what: listText([`a minimum of ${consumersText(min, name, rule.min)}`, ...room.what]),
+      overrides: [...limitOverrides(name, spec, { min }), ...room.overrides],
+    });
+    return [
+      ...(room.overrides.length > 0 ? [{ ...room, what: listText(room.what) }] : []),
+      ...(needed > rule.min
+        ? [{ ...withMinimum(needed), less: { from: rule.min, to: needed, at: withMinimum } }]
+        : []),
+    ];
+  });
+}
