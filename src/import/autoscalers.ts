@@ -2,6 +2,7 @@ import { range, sum } from "d3-array";
 import { SERVERS_MAX } from "../scenario/checks/service-sizes.ts";
 import { tryParseJson } from "../scenario/measurements/json-lines.ts";
 import { stoppingCondition } from "./autoscaler-status.ts";
+import { isBacklogTrigger } from "./backlog-triggers.ts";
 import type { Containers } from "./containers.ts";
 import { Fields, type LeftOut } from "./fields.ts";
 import { coresIn, numberIn } from "./kubernetes-units.ts";
@@ -140,7 +141,7 @@ const PAUSED = "autoscaling.keda.sh/paused";
 const PAUSED_AT = "autoscaling.keda.sh/paused-replicas";
 
 /** KEDA takes any text for true that is no word for false. */
-const isPaused = ({ kind, annotations }: Manifest): boolean =>
+export const isPaused = ({ kind, annotations }: Manifest): boolean =>
   kind === "ScaledObject" &&
   (PAUSED_AT in annotations || !/^(?:0|f|false)$/i.test(annotations[PAUSED] ?? "false"));
 
@@ -178,6 +179,7 @@ function scalingFor(
   if (max === undefined) return { scaling: undefined, unused: ["has no maxReplicas"] };
   const sizes = { min, max: Math.max(min, max) };
   const notCpu = metrics.filter(({ name }) => name !== "cpu").map(({ name }) => name);
+  const unread = `scales on ${notCpu.join(" and ")}, which is not simulated${notCpu.some(isBacklogTrigger) ? " for a service" : ""}`;
   const cpu = metrics.flatMap((metric) => cpuTargetOf(metric, sizes, containers, others) ?? []);
   // The metric that asks for the most servers decides, and that is the one with the lowest use.
   const [first] = cpu.sort((a, b) => a.used - b.used);
@@ -185,9 +187,7 @@ function scalingFor(
   const unused = names.size === 0 ? [] : [`also measures the pods of ${listed([...names])}`];
   if (first === undefined) {
     const why =
-      notCpu.length === metrics.length
-        ? `scales on ${notCpu.join(" and ")}, which is not simulated`
-        : "does nothing, because not all containers request CPU";
+      notCpu.length === metrics.length ? unread : "does nothing, because not all containers request CPU";
     return { scaling: undefined, unused: [...unused, why] };
   }
   const { used, requested, stallsAt } = first;
@@ -198,7 +198,7 @@ function scalingFor(
     };
   if (stallsAt !== undefined)
     unused.push(`can stop at ${stallsAt} saturated pods, because the mean is then at its target`);
-  if (notCpu.length > 0) unused.push(`also scales on ${notCpu.join(" and ")}, which is not simulated`);
+  if (notCpu.length > 0) unused.push(`also ${unread}`);
   return {
     scaling: { min, max: stallsAt ?? sizes.max, target: used / requested, request: requested, ...behaviors },
     unused,
@@ -250,7 +250,7 @@ function cpuTargetOf(
 }
 
 /** Version 1 keeps the fields of later versions in annotations, some with capital letters. KEDA has annotations of its own. */
-function annotatedFields({ annotations }: Manifest): Record<string, unknown> {
+export function annotatedFields({ annotations }: Manifest): Record<string, unknown> {
   const fields = Object.entries(annotations).flatMap(([name, text]) => {
     if (name.startsWith("autoscaling.keda.sh/") && name !== PAUSED) return [[name, text]];
     const [, key] = /^autoscaling\.alpha\.kubernetes\.io\/(metrics|behavior)$/.exec(name) ?? [];

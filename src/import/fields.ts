@@ -21,6 +21,10 @@ export class Fields {
     this.values = values;
   }
 
+  keys(): string[] {
+    return Object.keys(this.values);
+  }
+
   has(key: string): boolean {
     return (this.values[key] ?? undefined) !== undefined;
   }

@@ -7,6 +7,7 @@ import { keepEarlier } from "./earlier.ts";
 import { listed } from "./listed.ts";
 import { hasUnprovenCores, type ModelService, modelOf, THREADS } from "./model.ts";
 import { processorUse } from "./processors.ts";
+import { type QueueAutoscaler, queueAutoscalersIn } from "./queue-autoscalers.ts";
 import { withoutQueues } from "./queueing.ts";
 import type { FilesRead } from "./read-files.ts";
 import { type FullPart, fullFirst } from "./saturation.ts";
@@ -28,6 +29,8 @@ export interface Imported {
   readonly notes: readonly string[];
   /** The request that is most frequent, with its mean latency [ms]; undefined without metrics. */
   readonly main: Pick<ModelService, "request" | "latencyMs"> | undefined;
+  /** They are not in `text`, because only the user's file has queues. */
+  readonly queueAutoscalers: readonly QueueAutoscaler[];
 }
 
 /**
@@ -87,6 +90,7 @@ export async function importSystem(
     ],
     notes,
     main: entries.sort((a, b) => b.entering - a.entering)[0],
+    queueAutoscalers: queueAutoscalersIn(manifests, model),
   };
 }
 

@@ -101,6 +101,9 @@ function scenarioNames(names: readonly string[]): ReadonlyMap<string, string> {
   );
 }
 
+/** A name of Kubernetes or of a broker, as a scenario can have it. */
+export const scenarioName = (name: string): string => scenarioNames([name]).get(name) ?? name;
+
 /** Whether a scenario would read a name as something else: as no value, as the author's own key, or as a part of every map. */
 const isYamlWord = (name: string): boolean =>
   /^(?:null|true|false|x-.*)$/i.test(name) || name in Object.prototype;

@@ -2,6 +2,8 @@ import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { importSystem, OWN_MARK } from "../../import/import-system.ts";
 import { ownFileText } from "../../import/own-file.ts";
+import { queueAdvice } from "../../import/queue-advice.ts";
+import { queueAdviceLines } from "../../import/queue-advice-text.ts";
 import { readFiles } from "../../import/read-files.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { portablePath } from "../../scenario/read/portable-path.ts";
@@ -12,7 +14,7 @@ import { readText } from "../files/read-text.ts";
 import { readsScenario, writeUserFiles } from "../files/user-files.ts";
 import { InputError } from "../input-error.ts";
 import { fileWord } from "../repeat-command.ts";
-import { openFile } from "../subject.ts";
+import { isArchitecture, openFile } from "../subject.ts";
 
 /** An import has two files. It rewrites the measured one each time. The user's file extends that, and is written only once. */
 interface ImportTargets {
@@ -46,7 +48,9 @@ export async function execute(args: Arguments, context: Context): Promise<ExitCo
   for (const note of imported.notes) await terminal.stderr.write(`Note: ${note}\n`);
 
   // Reading the user's file reports what no longer fits, such as a service that is gone.
-  openFile(inputOf(userFile));
+  const opened = openFile(inputOf(userFile));
+  const advice = isArchitecture(opened) ? queueAdvice(imported.queueAutoscalers, opened.scenario) : [];
+  for (const line of queueAdviceLines(advice, userFile)) await terminal.stdout.write(`${line}\n`);
 
   const sentences = hasChanged ? [] : [`${measuredFile} is unchanged`];
   if (outputs.length > 0) sentences.push(`Wrote ${outputs.map(({ path }) => path).join(" and ")}`);
