@@ -88,6 +88,8 @@ const HOW_TO_SAVE = `Save the last hour of your Prometheus, and the settings of 
   range 'container_cpu_usage_seconds_total{namespace="default"}' > cpu.json
   kubectl get deploy,sts,ds,cj,jobs,pods,svc,hpa,limits,quota,nodes \\
     -o yaml > k8s.yaml
+With KEDA, also save:
+  kubectl get scaledobjects -o yaml > keda.yaml
 With Istio, save these instead of the service graph of Tempo or OpenTelemetry:
   range '{__name__=~"istio_request.*(total|sum|count)"}' > calls.json
   kubectl get virtualservices,destinationrules -o yaml > istio.yaml`;

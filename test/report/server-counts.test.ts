@@ -18,7 +18,12 @@ services: {web: {servers: 30, threads: 10, does: [logic: 1ms]}}
 /** At 1/8, each of four simulated servers represents 7.5 real ones. Two more start, and then a failed one is replaced. */
 function scalings(): TimelineEvent[] {
   const timeline: TimelineEvent[] = [];
-  const events = new ScalingEvents("web", (entry) => void timeline.push(entry), 7.5);
+  const events = new ScalingEvents({
+    service: "web",
+    set: undefined,
+    sink: (entry) => void timeline.push(entry),
+    serverSize: 7.5,
+  });
   events.resized(1000, 4, 5, true, "busy");
   events.resized(2000, 5, 6, true, "busy");
   events.replaced(5000, [1000], 1, true);

@@ -2,7 +2,8 @@
  * Compares random systems at 1/1 and at their coarsest accepted scale. docs/evidence/scale.md has the method.
  *
  *     HONGBAO_SYSTEMS=0-59,72    the numbers of the systems. Tune on other numbers than the default. Those from 10000 are tiers of small services,
- *                                and those from 20000 have the settings of real software (random-scales/settings/families.ts)
+ *                                those from 20000 have the settings of real software (random-scales/settings/families.ts), and
+ *                                those from 40000 have autoscalers in sets and queues
  *     HONGBAO_RESULTS=FOLDER     keeps the runs at 1/1. Empty it after a change of results at 1/1
  *     HONGBAO_BUILD=FOLDER       tests the compiled modules of another clone
  *     HONGBAO_FILES=FOLDER       writes the systems as scenario files, and runs nothing

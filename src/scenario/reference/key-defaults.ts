@@ -95,6 +95,10 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
     gala: "`wait` with a `poolTimeout`; otherwise required with `pool`",
   },
   "services.NAME.calls.NAME.cache.location": { gala: "`apart`" },
+  "queues.NAME.consumers": {
+    gala: "`64`; `scaling.min` with `scaling`",
+    neutral: "`none`; `scaling.min` with `scaling`",
+  },
   "queues.NAME.batch.size": { gala: "1; 16 if the queue has `batch` or `fetch`" },
   "queues.NAME.allowedLag": { neutral: "`5s`, or the larger `max` of the queue's `queueAge` budget" },
   "access.servers": { neutral: `\`638\`, ${AMPLE}` },

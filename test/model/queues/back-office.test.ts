@@ -4,6 +4,7 @@ import { openStream } from "../../../src/kernel/random.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
 import { BackOffice } from "../../../src/model/queues/back-office.ts";
 import { Book } from "../../../src/model/queues/book.ts";
+import { ConsumerFleet } from "../../../src/model/queues/consumer-fleet.ts";
 import { MessageCentre } from "../../../src/model/queues/message-centre.ts";
 import { MessageQueue } from "../../../src/model/queues/queue.ts";
 import { Reconciliation } from "../../../src/model/queues/reconciliation.ts";
@@ -38,6 +39,7 @@ function openWallet(simulation: Simulation, depthMax: number): Book {
     refusesWhenFull: true,
     weight: 1,
     consumers: 1,
+    fleet: new ConsumerFleet({ sim: simulation, firstSize: 1, startMs: 0, run: () => {} }),
     simulation,
   });
 }

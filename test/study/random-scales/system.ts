@@ -1,6 +1,8 @@
 /** A random system. It depends only on its number, and not on any rule of scale, so that two builds can be compared on the same systems. */
+
 import { range } from "d3-array";
 import { stringify } from "yaml";
+import { autoscaledSystemOf } from "./autoscaled.ts";
 import { databaseOf, itemOf, partnerOf, queueOf, setsOf } from "./backends.ts";
 import { type Budget, budgetsOf } from "./budgets.ts";
 import { diceOf } from "./dice.ts";
@@ -21,16 +23,16 @@ export interface System {
   readonly budgets: readonly Budget[];
 }
 
-/** These systems are tiers of small services. The others have components of all kinds, and those above have the settings of real software. */
-const isTiered = (number: number): boolean => number >= 10_000 && number < 20_000;
+/** Broad systems have components of all kinds, and those from 20000 also the settings of real software. */
+function draftOf(number: number): Pick<Draft, "sections" | "faults" | "budgets"> {
+  if (number >= 40_000) return autoscaledSystemOf(number);
+  return number >= 10_000 && number < 20_000 ? tieredSystemOf(number) : broadSystemOf(number);
+}
 
 export function systemOf(number: number): System {
-  const {
-    sections,
-    faults: long,
-    budgets,
-  } = isTiered(number) ? tieredSystemOf(number) : broadSystemOf(number);
-  const faults = [...long, ...addShortEvents(number, sections)];
+  const { sections, faults: long, budgets } = draftOf(number);
+  // Short events are placed within the usual minute.
+  const faults = [...long, ...("run" in sections ? [] : addShortEvents(number, sections))];
   const head = { version: 1, name: `Random system ${number}`, defaults: "neutral", run: { to: "60s" } };
   const text = stringify({ ...head, ...sections, faults, budgets }, { aliasDuplicateObjects: false });
   return { number, text, faults, budgets };

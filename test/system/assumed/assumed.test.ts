@@ -59,6 +59,13 @@ const WITH_USUAL_VALUE: Case[] = [
     [["queues.mails.prefetch=1"], ["budgets.age.max=3min"], ["actions.0.at=20s"]],
   ],
   [
+    "rebalance",
+    ["lag"],
+    "queues.events.rebalance",
+    ["queues.events.rebalance=3s"],
+    [["queues.events.rebalance=0s"], ["budgets.lag.max=10s"], ["actions=[]"]],
+  ],
+  [
     "burst-named",
     ["fresh"],
     APPLY_RATE,
