@@ -1,11 +1,6 @@
 import { sum } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
-
-/** No change while the load is this close to the target, as a share of it. */
-export const TOLERANCE = 0.1;
-
-/** Without any `behavior`, a check of Kubernetes at most doubles the pods, or raises them to this number. */
-const FIRST_SIZE = 4;
+import { FIRST_SIZE, SCALING_TOLERANCE } from "../../scenario/parts/scaling-policies.ts";
 
 /** Kubernetes' default for `behavior.scaleUp`, which it fills in only if there is a `behavior`. */
 const USUAL_GROWTH: Ceilings["policies"] = [
@@ -59,7 +54,7 @@ export interface Scaled<Own extends Reading> {
 
 /** The size for a load that needs this much, unless the present size is close enough. */
 export const sizeFor = (needed: number, size: number): number =>
-  Math.abs(needed / size - 1) <= TOLERANCE ? size : Math.ceil(needed);
+  Math.abs(needed / size - 1) <= SCALING_TOLERANCE ? size : Math.ceil(needed);
 
 interface AutoscalerOptions<Own extends Reading> {
   sim: Simulation;

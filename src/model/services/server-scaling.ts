@@ -1,5 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
-import { type Reading, type Scaled, sizeFor, TOLERANCE } from "../base/autoscaler.ts";
+import { SCALING_TOLERANCE } from "../../scenario/parts/scaling-policies.ts";
+import { type Reading, type Scaled, sizeFor } from "../base/autoscaler.ts";
 import type { ServerIndex } from "../base/numbers.ts";
 import type { Fleet } from "./fleet.ts";
 import type { ScalingTerms } from "./graph.ts";
@@ -121,7 +122,7 @@ export class ServerScaling implements Scaled<ServerReading> {
     const measured = fleet.readySince(sim.now - terms.everyMs);
     const ratio = serversAtTarget / running;
     // The ignored pods can hold growth back, but are no reason to shrink.
-    const mayShrink = measured > 0 && ratio < 1 - TOLERANCE;
+    const mayShrink = measured > 0 && ratio < 1 - SCALING_TOLERANCE;
     return Math.max(withLost(ratio * measured), mayShrink ? 0 : size);
   }
 
@@ -136,7 +137,7 @@ export class ServerScaling implements Scaled<ServerReading> {
     const isMissed =
       fleet.size < this.limits.max &&
       Math.round(running) < fleet.size &&
-      serversAtTarget > (1 + TOLERANCE) * running;
+      serversAtTarget > (1 + SCALING_TOLERANCE) * running;
     if (isMissed && !this.hasMissed) events.missedOverload(sim.now);
     this.hasMissed ||= isMissed;
   }

@@ -2,6 +2,12 @@ import { z } from "zod";
 import { enumLeaf, positive, quantity } from "../schema/leaf.ts";
 import { count, duration, utilisation } from "../units/unit.ts";
 
+/** An autoscaler changes nothing while the load is this close to its target, as a share of it. */
+export const SCALING_TOLERANCE = 0.1;
+
+/** Without any `behavior`, a check of Kubernetes at most doubles the pods, or raises them to this number. */
+export const FIRST_SIZE = 4;
+
 /** Ceilings on an autoscaler's changes in one direction, as in `behavior` of Kubernetes. */
 const policiesSchema = (changed: "added" | "stopped") =>
   z.strictObject({

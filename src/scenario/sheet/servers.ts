@@ -5,6 +5,7 @@ import { valueByHandAt } from "../names.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import { settingOfQueue } from "../parts/actions.ts";
 import { mostConsumers } from "../parts/queues.ts";
+import { FIRST_SIZE, SCALING_TOLERANCE } from "../parts/scaling-policies.ts";
 import { serversPerShard } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
@@ -30,10 +31,6 @@ export function mostServersOf(scenario: Scenario, demand: Demand): number {
   return total === undefined ? servers : serversWith(scenario, demand, total as ServerCounts);
 }
 
-/** An autoscaler ignores a smaller deviation from its target. Kubernetes at most doubles the servers, or raises them to 4. */
-const TOLERANCE = 1.1;
-const FIRST_SIZE = 4;
-
 /**
  * The running servers of an autoscaled shard in each step. It never shrinks, and follows only the usual rules of growth.
  *
@@ -54,7 +51,7 @@ export function scaledServers(
   let used: number[] = [];
   const wantedSize = (needed: number, running: number) => {
     if (scaling.add !== undefined) return needed > running ? size + scaling.add : size;
-    if (needed <= TOLERANCE * size) return size;
+    if (needed <= (1 + SCALING_TOLERANCE) * size) return size;
     return Math.min(Math.ceil(needed), scaling.request ? Math.max(FIRST_SIZE, 2 * size) : limits.max);
   };
   return startsMs.map((atMs, step) => {
