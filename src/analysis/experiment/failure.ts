@@ -11,6 +11,7 @@ import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
 import { scale } from "../../scenario/units/unit.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { writtenBudget } from "../../scenario/write/written.ts";
+import { withoutSurplusConsumers } from "../changes/settings/consumer-scaling.ts";
 import { keepingSystem, withoutWrittenFaults } from "./calm.ts";
 import { type PlannedRun, type Runs, secondsText, withBegin } from "./runs.ts";
 import { type Timing, windowsOf } from "./timing.ts";
@@ -64,9 +65,14 @@ export function experimentOf(
   { seed, budgets, isRepaired }: ExperimentTerms,
 ): FailureExperiment {
   const { atMs, forMs } = timing;
-  const fromMs = startOfRunMs(runs.scenarioAt([]) as Scenario, atMs);
+  const written = runs.scenarioAt([]) as Scenario;
+  const fromMs = startOfRunMs(written, atMs);
   const { toMs } = windowsOf(timing)[isRepaired ? "whole" : "during"];
-  const withoutFaults = [...withoutWrittenFaults(runs), ...lastingUntil(runs, toMs)];
+  const withoutFaults = [
+    ...withoutWrittenFaults(runs),
+    ...lastingUntil(runs, toMs),
+    ...withoutSurplusConsumers(written),
+  ];
   const faults = faultsAt(failure, secondsText(atMs), isRepaired ? secondsText(forMs) : undefined);
   const overrides = mergeOverrides(withoutFaults, [`faults=${flowText(faults)}`]);
   const scenario = runs.scenarioAt(overrides) as Scenario;

@@ -124,8 +124,7 @@ const LISTED = {
   /** The time that lost servers need to start. */
   startTime: ([time]) => `However short the fault is, the servers need ${time} to start again.`,
   /** Switches for the servers of an autoscaled service. */
-  undone: (all) =>
-    `The autoscaler may undo the switch ${names(all)}. Raise its minimum number of servers instead.`,
+  undone: (all) => `The autoscaler may undo the switch ${names(all)}. Raise its minimum instead.`,
   /** Faults that miss no goal without the others. */
   harmless: (all) => `No switch is needed if the only fault is ${names(all, "or")}.`,
   /** Values that meet no missed goal. They may still make things worse. */

@@ -132,7 +132,7 @@ function makeBook(
       startMs: spec.start?.takes ?? 0,
       run(consumers) {
         if (simulation.now < sim.now) simulation.runBefore(sim.now);
-        book.setConsumers(consumers);
+        book.setConsumers(consumers, spec.scaling !== undefined);
       },
     }),
     simulation,

@@ -39,7 +39,7 @@ export function scaleQueues(
       rule: scaling,
       partitions: consumersMax,
       trafficFromMs: params.startMs,
-      beginsIdle: scaling.min === 0 && book.fleet.size === 1 && (joinsLater || beginsIdle(params, name)),
+      beginsIdle: scaling.min === 0 && (joinsLater || beginsIdle(params, name)),
       backlog: () => {
         office.catchUp();
         return book.backlog;

@@ -1,7 +1,8 @@
 /** The sentences of the doubts that `messages.ts` finds. */
 
 import { significantCount } from "../../result/derived/significance.ts";
-import { countText } from "../../result/number-text.ts";
+import { countText, durationText } from "../../result/number-text.ts";
+import type { LaterBacklog } from "../settling/later-consumers.ts";
 import type { Doubt } from "./doubt.ts";
 
 const about = (queue: string, why: string): Doubt => ({ why, about: [queue] });
@@ -21,6 +22,11 @@ export const REASONS = {
     about(
       queue,
       `the last ${queue} messages never arrived, so a longer run may have more that are late or missing`,
+    ),
+  laterScaleDown: (queue: string, { kept, ageMs }: LaterBacklog) =>
+    about(
+      queue,
+      `the autoscaler of ${queue} keeps ${kept === 0 ? "no consumer" : `only ${countText(kept)} of its consumers`} after 5 min without a backlog, and messages then wait about ${durationText(ageMs)}: raise \`scaling.min\`, or run for longer`,
     ),
   stuckConsumer: (queue: string) =>
     about(

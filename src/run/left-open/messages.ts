@@ -6,6 +6,7 @@ import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { withMore } from "../../stats/log-bins.ts";
+import { comparedWithRun, isHarmless, laterBacklog } from "../settling/later-consumers.ts";
 import { reachesEnd, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
 import { REASONS } from "./message-reasons.ts";
 import { queueAtEnd } from "./queue-at-end.ts";
@@ -63,6 +64,15 @@ function oldestMessage(queue: string, { series }: Result) {
     processedRps: mean(doneRps.slice(-windows), (value) => value ?? 0) ?? 0,
   };
 }
+
+/** A run may end before its autoscaler stops consumers that the traffic needs. */
+export const laterScaleDown: Source = (budget, figure, run) => {
+  const { scenario } = run.world.params;
+  const name = limitedQueue(budget);
+  const later = reachesEnd(budget, figure, run) ? laterBacklog(scenario, name, run.result) : undefined;
+  if (later === undefined || isHarmless(later, budget, scenario)) return undefined;
+  return comparedWithRun(later, name, run.result) < 0 ? REASONS.laterScaleDown(name, later) : undefined;
+};
 
 export const stoppedQueue: Source = (budget, _, run) => {
   const { name, hasOutage, hasTrafficToEnd } = queueAtEnd(budget, run);

@@ -1,9 +1,11 @@
 /** Lists the backlogs that a budget depends on: the messages of a queue, the writes that a replica has yet to apply, and a set's commits. */
+
 import { max, range, sum } from "d3-array";
 import { BACKLOGS } from "../../model/assembly/services.ts";
 import { isMemberNamed, memberId, withoutMemberName } from "../../result/component-id.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { consumerRows, highestByWindow } from "../../result/parts/utilisation.ts";
+import type { Result } from "../../result/result.ts";
 import { countsRequests } from "../../scenario/budgets/counts-requests.ts";
 import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import { firstRoles, instancesOf } from "../../scenario/databases/instances.ts";
@@ -15,6 +17,7 @@ import { askedParts } from "../observe/observe.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { partsBehind, SETS } from "../parts-behind.ts";
 import { emptiesInTime, isDraining } from "./draining.ts";
+import { backlogUntilScaled, isHarmless } from "./later-consumers.ts";
 
 /** One value for each time window of the run. */
 type Series = readonly (number | null)[];
@@ -73,7 +76,8 @@ function queueBacklogs(budget: Budget, { world, result }: ObservedRun): Backlog[
         const period = { fromWindow, toWindow };
         return (
           keepsUp(consumers, instances, period, growth) ||
-          areAllEmptying(instances, period, budget, consumers)
+          areAllEmptying(instances, period, budget, consumers) ||
+          endsHarmless(budget, world.params.scenario, result)
         );
       },
     },
@@ -124,6 +128,12 @@ function keepsUp(
   const isBlocked = growth >= BLOCKED.growth && processed < BLOCKED.processed * totalOf(["publishedRps"]);
   const hasIdleConsumers = valuesIn(period, consumers.utilisation).every((share) => share < UTILISATION_BUSY);
   return consumers.canAnyHelp && hasIdleConsumers && !isBlocked;
+}
+
+/** Whether an autoscaler will add enough consumers before the backlog harms a budget. */
+function endsHarmless(budget: Budget, scenario: Scenario, result: Result): boolean {
+  const later = backlogUntilScaled(scenario, limitedQueue(budget), result);
+  return later !== undefined && isHarmless(later, budget, scenario);
 }
 
 /** Whether each instance is draining, or will be empty before a message gets older than the budget allows. */

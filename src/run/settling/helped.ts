@@ -27,8 +27,11 @@ function mayHelp({ set, to }: Action, id: string, scenario: Scenario): boolean {
       const service = scenario.services?.[id];
       return names.includes(id) && service !== undefined && Number(to) > serverCount(service, scenario);
     }
-    case "queues.*.consumers":
-      return names.includes(id) && Number(to) > (queuesByName(scenario.queues).get(id)?.consumers ?? 0);
+    case "queues.*.consumers": {
+      const { consumers = 0, scaling } = queuesByName(scenario.queues).get(id) ?? {};
+      // An autoscaler returns to its own limits.
+      return names.includes(id) && scaling === undefined && Number(to) > consumers;
+    }
     default:
       return names.includes(id);
   }

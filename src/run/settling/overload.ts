@@ -330,7 +330,8 @@ function partnersAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
  */
 function roomInQueues(callers: readonly OfferedLoad[], timeoutMs: number, scenario: Scenario): number {
   return sum(queuesByName(scenario.queues), ([name, spec]) => {
-    const { consumers, retries, depthMax = Number.POSITIVE_INFINITY } = spec;
+    const { retries, depthMax = Number.POSITIVE_INFINITY } = spec;
+    const consumers = spec.scaling ? mostWorkingConsumers(spec) : spec.consumers;
     const count = queueCount(spec, scenario);
     const { rateRps = 0 } = callers.find(({ kind }) => kind === name) ?? {};
     const tried = (rateRps * (1 + retries) * timeoutMs) / 1000;

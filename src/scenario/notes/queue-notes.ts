@@ -11,9 +11,10 @@ import { type KindOfNote, type WeighedNote, worstFirst } from "./kind-of-note.ts
 /** Notes on the total number of consumers, because `consumers` is per set, but dashboards show totals. */
 export function notesOnConsumersInSets(scenario: Scenario): KindOfNote {
   const notes = definedQueues(scenario).flatMap(([name, spec]): WeighedNote[] => {
-    const { consumers } = spec;
+    const { scaling } = spec;
+    const [key, consumers] = scaling ? ["scaling.max", scaling.max] : ["consumers", spec.consumers];
     const count = queueCount(spec, scenario);
-    const text = `queues.${name}: ${countText(consumers)} consumers in each of ${countText(count)} sets, ${countText(consumers * count)} in all. For ${countText(consumers)} in all, set queues.${name}.consumers={all: ${consumers}}`;
+    const text = `queues.${name}: ${scaling ? "up to " : ""}${countText(consumers)} consumers in each of ${countText(count)} sets, ${countText(consumers * count)} in all. For ${countText(consumers)} in all, set queues.${name}.${key}={all: ${consumers}}`;
     return count === 1 || consumers === NO_LIMIT ? [] : [{ text, weight: consumers * count }];
   });
   return worstFirst(notes);

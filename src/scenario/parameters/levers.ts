@@ -129,6 +129,7 @@ function sizesBehindCarriers(written: Scenario): SizeParameter[] {
         isCounted: size.isCounted,
         count: places.reduce((sum, { value }) => sum + value, 0),
         ...(key === "services.*.servers" && { step: setsSharing(scenario, name) }),
+        ...(key === "queues.*.consumers" && { keepsMax: true }),
         kinds: kindsEnlargedBy(size),
         name,
         size: described,

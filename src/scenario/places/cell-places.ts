@@ -19,17 +19,22 @@ export function hostsOfCells(scenario: Scenario, named: readonly number[] | unde
  * By set: its servers of a service in a region; 0 if they are in another one. Cells get equal numbers, as far as these divide.
  *
  * @param counts servers by region, or of all regions together
+ * @param isScaled gives the remainder to the first cells, so that no cell gets less of an autoscaler's maximum than of its minimum
  */
 export function serversOfCells(
   scenario: Scenario,
   region: number,
   counts: readonly number[] | number,
+  isScaled: boolean,
 ): number[] {
   const isTotal = typeof counts === "number";
   const hosts = hostsOfCells(scenario, isTotal ? undefined : counts);
   const sharing = range(hosts.length).filter((set) => isTotal || hosts[set] === region);
   const servers = Math.max(sharing.length, isTotal ? counts : (counts[region] ?? 0));
-  const upTo = (cells: number) => Math.floor((cells * servers) / sharing.length);
+  const upTo = (cells: number) =>
+    isScaled
+      ? cells * Math.floor(servers / sharing.length) + Math.min(cells, servers % sharing.length)
+      : Math.floor((cells * servers) / sharing.length);
   return hosts.map((host, set) =>
     host === region ? upTo(sharing.indexOf(set) + 1) - upTo(sharing.indexOf(set)) : 0,
   );

@@ -34,7 +34,13 @@ export function serversPerShard(
 ): number[] {
   const { shards } = service;
   const all = total ?? firstServers(service);
-  if (shards === "sets") return serversOfCells(scenario, region, serversForCells(scenario, service, all));
+  if (shards === "sets")
+    return serversOfCells(
+      scenario,
+      region,
+      serversForCells(scenario, service, all),
+      service.scaling !== undefined,
+    );
   const named = namedServers(scenario, typeof all === "object" ? { servers: all } : service)?.[region];
   const own =
     typeof all === "number" && named !== 0

@@ -87,6 +87,12 @@ test.each<[name: string, healthy: string[], failure: string, keys: string[]]>([
   ["a data centre with sets", [], LOST_CENTRE, ["sets.elsewhere", "services.gift.servers"]],
   ["a region with a shared service", [], LOST_REGION, ["access.elsewhere", "services.account.servers"]],
   ["a consumer that hangs", QUEUE, HANGS, ["queues.jobs.consumers", "queues.jobs.sessionTimeout"]],
+  [
+    "a consumer whose autoscaler would stop a spare one",
+    [...QUEUE, "queues.jobs.scaling={min: {all: 2}, max: {all: 9}, backlog: 500}"],
+    fault("kind: stopConsumers, queue: jobs, consumers: 1"),
+    ["queues.jobs.scaling.min", "queues.jobs.consumers"],
+  ],
 ])("%s gets a protection that meets the budget, but only if it fails", async (_, healthy, failure, keys) => {
   expect((await tried(healthy)).changesOf(keys)).toEqual([]);
   const { isMet, changesOf } = await tried([...healthy, failure]);

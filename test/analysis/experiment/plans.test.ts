@@ -8,6 +8,7 @@ import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../src/analysis/search/trials.ts";
 import { allFailures, type Failure } from "../../../src/scenario/failures/catalogue.ts";
 import { requiredFailures } from "../../../src/scenario/failures/required.ts";
+import { queuesByName } from "../../../src/scenario/parts/queues.ts";
 import { scenarioOf, smallNight } from "../../system/laws/small-night.ts";
 
 const SHOP = `version: 1
@@ -51,6 +52,16 @@ test("A spare is judged at the peak, unless that comes too early.", () => {
     undefined,
     expect.any(String),
   ]);
+});
+
+test("A failure meets no consumers that an autoscaler would have stopped.", () => {
+  const consumersWith = (keys: string) => {
+    const queue = `queues.jobs={serviceTime: 2ms, consumers: 3, ${keys}}`;
+    const { first } = planOf("consumer/jobs/down", "requests.page.does=[publish: jobs]", queue);
+    return queuesByName(first.broken.scenario.queues).get("jobs")?.consumers;
+  };
+  expect(consumersWith("scaling: {min: 1, backlog: 50}")).toBe(1);
+  expect(consumersWith("scaling: {min: 3, backlog: 50}")).toBe(3);
 });
 
 test("A goal for a later period gets its own start, unless the file's faults may have chosen that period.", () => {

@@ -1,9 +1,11 @@
 /** Consumers that scale by their backlog, and the pauses of owners. */
+
 import { max, range } from "d3-array";
 import { describe, expect, test } from "vitest";
 import { serverCounts } from "../../../src/report/server-counts.ts";
+import { unsettledIn } from "../../../src/result/figures/unsettled.ts";
 import type { Result } from "../../../src/result/result.ts";
-import { run } from "../../../src/run/run.ts";
+import { run, runObserved } from "../../../src/run/run.ts";
 import { billOf } from "../../../src/scenario/parameters/bill.ts";
 import { eventsOf, expectWithin } from "../cells/systems.ts";
 import { scenarioOf } from "../laws/small-night.ts";
@@ -97,6 +99,71 @@ test("A coarse scale adds the same consumers, and none for chance.", async () =>
   };
   expect(await sizesAt(rate(1000), 50)).toEqual([6, 6, 6]);
   expect(await sizesAt(rate(3000), 50)).toEqual([12, 24, 48]);
+});
+
+test("In sets, whose simulated messages vary by chance, a coarse scale adds none either.", async () => {
+  const owners = keys(
+    "partitions=16",
+    "readBy=owner",
+    "serviceTime={exponential: 20ms}",
+    "scaling={min: 8, max: 16, backlog: 7}",
+  );
+  const result = await run(scenarioOf(SHOP, ["sets.count=8", rate(2240), ...owners]), { k: 60 });
+  expect(eventsOf(result, "scaleConsumers")).toEqual([]);
+});
+
+test("Added consumers avoid a lost data centre.", async () => {
+  const result = await runWith(
+    rate(60),
+    "regions=[{id: eu, name: Europe, users: 100%, campuses: [a, b]}]",
+    ...keys("in=[b, a]", "brokers.count=2", "scaling={min: 8, max: 11, backlog: 20}"),
+    "faults=[{kind: loseIdc, idc: b, at: 20s}]",
+  );
+  // Four survive and three are added, which process 70 a second.
+  expect(max(result.series.parts.queues?.jobs?.doneRps?.slice(5) ?? [], Number)).toBeGreaterThan(65);
+});
+
+test("Without a minimum or traffic, a queue begins without consumers, whatever their number.", async () => {
+  const late = ["run.to=40s", "traffic.buy.background=[{from: 5s, rate: 2/s}]"];
+  expect(ageMs(await runWith(...late, ...keys("scaling.min=0", "consumers=2")))).toBeGreaterThan(20_000);
+});
+
+describe("A budget on the age", () => {
+  const isOpen = async (limit: string, ...set: string[]) => {
+    const budget = `budgets=[{id: age, figure: queueAge, queue: jobs, max: ${limit}}]`;
+    const { budgets } = await runObserved(scenarioOf(SHOP, [budget, ...set]));
+    return unsettledIn(budgets) !== undefined;
+  };
+  const BUSY = [rate(50), ...keys("consumers=8", "scaling.backlog=50")];
+
+  test.each([
+    ["needed consumers will be stopped", "5s", BUSY],
+    ["all consumers will be stopped", "5s", [rate(2), ...keys("scaling.min=0")]],
+    [
+      "an action stays below a maximum that is too low",
+      "60s",
+      [
+        rate(40.2),
+        ...keys("prefetch=1", "scaling={min: 1, max: 4, backlog: 5}"),
+        "actions=[{set: queues.jobs.consumers, to: 2, at: 1s}]",
+      ],
+    ],
+  ])("is left open if %s", async (_, limit, set) => {
+    expect(await isOpen(limit, ...set)).toBe(true);
+  });
+
+  test.each([
+    ["the minimum is enough", "5s", [...BUSY, ...keys("scaling.min=6")]],
+    ["it allows the wait after a scale-down", "40s", BUSY],
+    ["the run has shown that wait", "14s", [...BUSY, "run.to=7min"]],
+    [
+      "a backlog grows only until the autoscaler acts",
+      "60s",
+      [rate(10.5), ...keys("prefetch=1", "scaling.backlog=100")],
+    ],
+  ])("is decided if %s", async (_, limit, set) => {
+    expect(await isOpen(limit, ...set)).toBe(false);
+  });
 });
 
 test.each([

@@ -68,6 +68,12 @@ test("Limits by region are divided among the sets of that region.", async () => 
   expect(added.toSorted()).toEqual([1, 1, 2, 2]);
 });
 
+test("No set gets less of the maximum than of the minimum.", async () => {
+  const limits = "services.web.scaling={min: 7, max: 8, request: 1, target: 50%, calm: 15s}";
+  const result = await runWith("sets.count=5", limits, "traffic.page.background=[{rate: 10/s}]");
+  expect(changesOf(result)).toEqual([]);
+});
+
 test("A set that joins later begins with its minimum.", async () => {
   const result = await runWith("run.to=10s", "sets.joins=[{at: 5s, count: 1}]", "services.web.servers=15");
   expect(eventsOf(result, "scale")).toMatchObject([{ atMs: 0, set: "set-02", servers: -3 }]);

@@ -89,6 +89,13 @@ function valueAt(scenario: Scenario, key: string) {
   return setting;
 }
 
+/** The keys that count the consumers of a queue with an autoscaler. */
+const SCALED_CONSUMERS: Readonly<Record<string, string>> = {
+  consumers: "at the start",
+  min: "scaling minimum",
+  max: "scaling maximum",
+};
+
 /** The number of components that each get the value of a key, and the row's words if those of the size leave a doubt. */
 function scopeOf(key: string, size: Size, scenario: Scenario): { copies: number; label?: string } {
   const [section, name = "", member = "", direction = ""] = key.split(".");
@@ -113,8 +120,14 @@ function scopeOf(key: string, size: Size, scenario: Scenario): { copies: number;
         return { copies: 1, label: `${size.what} that join at ${timeOfDay(scenario.run.from, joins.at)}` };
       return { copies: name === "count" ? 1 : setCount(scenario) };
     }
-    case "queues":
-      return { copies: queuesByName(scenario.queues).get(name)?.isShared ? 1 : setCount(scenario) };
+    case "queues": {
+      const { isShared, scaling } = queuesByName(scenario.queues).get(name) ?? {};
+      const which = scaling && SCALED_CONSUMERS[direction || member];
+      return {
+        copies: isShared ? 1 : setCount(scenario),
+        ...(which && { label: `consumers of ${name} (${which})` }),
+      };
+    }
     case "databases":
       return { copies: 1 + (scenario.databases?.[name]?.replicas.length ?? 0) };
     default: {

@@ -1,10 +1,11 @@
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { activeFaults } from "../../../scenario/names.ts";
-import { type QueueSpec, queuesByName } from "../../../scenario/parts/queues.ts";
+import { consumersOverride, type QueueSpec, queuesByName } from "../../../scenario/parts/queues.ts";
 import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { combined } from "../change.ts";
 import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "../settings/change.ts";
+import { withSpareConsumer } from "../settings/consumer-scaling.ts";
 import { afterText, largerSize, omittedIf, type Protection, type Symptoms } from "./protection.ts";
 
 /** A queue of which some consumers fail. If a fault stops all of them, it would stop new consumers, too. */
@@ -46,12 +47,14 @@ export function sessionTimeout(failed: FailedConsumers): Protection[] {
 
 /** A hanging consumer keeps its messages from the new consumer, until its session ends. */
 export function oneMoreConsumer(failed: FailedConsumers, { scenario }: Symptoms): Protection[] {
-  const { consumers, spareConsumers = 0, isShared } = failed.queue;
-  if (spareConsumers > 0) return [];
-  const to = consumers + 1;
-  return largerSize(scenario, `queues.${failed.name}.consumers`, to, isShared ? `{all: ${to}}` : `${to}`).map(
-    (more) => combined([more, ...shorterSession(failed)]),
-  );
+  const { name, queue } = failed;
+  if ((queue.spareConsumers ?? 0) > 0) return [];
+  const to = queue.consumers + 1;
+  const changes =
+    queue.scaling === undefined
+      ? largerSize(scenario, `queues.${name}.consumers`, to, consumersOverride(queue, to))
+      : [withSpareConsumer(scenario, name, queue, queue.scaling)];
+  return changes.map((more) => combined([more, ...shorterSession(failed)]));
 }
 
 export function reconciliation({ scenario }: Symptoms): Protection[] {

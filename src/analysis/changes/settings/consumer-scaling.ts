@@ -5,6 +5,7 @@ import { allDigitsText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
 import { listText } from "../../../result/text/listed.ts";
+import { laterBacklog } from "../../../run/settling/later-consumers.ts";
 import { busiestSetShare } from "../../../scenario/failures/sets.ts";
 import { busyPlaces, estimateLoad } from "../../../scenario/flow/flow.ts";
 import {
@@ -24,7 +25,7 @@ import type { SettingChange } from "./change.ts";
 /** The utilisation that consumers are sized for at the peak. */
 const UTILISATION = 0.8;
 
-/** A queue whose autoscaler has added consumers in a run, or would have needed to. */
+/** A queue whose autoscaler has added consumers in a run, or would need to. */
 export interface GrowingQueue {
   readonly name: string;
   readonly spec: QueueSpec;
@@ -35,14 +36,15 @@ export interface GrowingQueue {
   readonly grewAtMs: number | undefined;
 }
 
-export function growingQueues(scenario: Scenario, { timeline }: Result): GrowingQueue[] {
+export function growingQueues(scenario: Scenario, result: Result): GrowingQueue[] {
+  const { timeline } = result;
   return [...queuesByName(scenario.queues)].flatMap(([name, spec]) => {
     if (spec.scaling === undefined) return [];
     const needed = neededAtPeak(scenario, name, spec);
     const grewAtMs = timeline.find(({ part, consumers = 0 }) => part === name && consumers > 0)?.atMs;
-    return grewAtMs === undefined && needed <= mostWorkingConsumers(spec)
-      ? []
-      : { name, spec, rule: spec.scaling, needed, grewAtMs };
+    const willGrow =
+      needed > mostWorkingConsumers(spec) || laterBacklog(scenario, name, result) !== undefined;
+    return grewAtMs !== undefined || willGrow ? { name, spec, rule: spec.scaling, needed, grewAtMs } : [];
   });
 }
 
@@ -104,19 +106,43 @@ export function roomFor(
 const consumersText = (count: number, queue: string, today: number): string =>
   `${allDigitsText(count)} ${count === 1 ? "consumer" : "consumers"} of ${queue} instead of ${allDigitsText(today)}`;
 
+/** A higher minimum, with room for at least that many consumers. */
+function withMinimum(queue: GrowingQueue, min: number): SettingChange {
+  const { name, spec, rule, needed } = queue;
+  const room = roomFor(queue, Math.max(needed, min));
+  return {
+    what: listText([`a minimum of ${consumersText(min, name, rule.min)}`, ...room.what]),
+    overrides: [...limitOverrides(name, spec, { min }), ...room.overrides],
+  };
+}
+
+/** A minimum of one consumer more than the peak needs. An autoscaler would stop a consumer that is only added. */
+export function withSpareConsumer(
+  scenario: Scenario,
+  name: string,
+  spec: QueueSpec,
+  rule: ConsumerScaling,
+): SettingChange {
+  const needed = neededAtPeak(scenario, name, spec);
+  return withMinimum({ name, spec, rule, needed, grewAtMs: undefined }, Math.max(needed, rule.min) + 1);
+}
+
 export function consumerScalingChanges(scenario: Scenario, result: Result): SettingChange[] {
   return growingQueues(scenario, result).flatMap((queue) => {
-    const { name, spec, rule, needed } = queue;
+    const { rule, needed } = queue;
     const room = roomFor(queue, needed);
-    const withMinimum = (min: number): SettingChange => ({
-      what: listText([`a minimum of ${consumersText(min, name, rule.min)}`, ...room.what]),
-      overrides: [...limitOverrides(name, spec, { min }), ...room.overrides],
-    });
+    const at = (min: number) => withMinimum(queue, min);
     return [
       ...(room.overrides.length > 0 ? [{ ...room, what: listText(room.what) }] : []),
-      ...(needed > rule.min
-        ? [{ ...withMinimum(needed), less: { from: rule.min, to: needed, at: withMinimum } }]
-        : []),
+      ...(needed > rule.min ? [{ ...at(needed), less: { from: rule.min, to: needed, at } }] : []),
     ];
   });
 }
+
+/** Overrides that leave out the first consumers which an autoscaler would stop, because not even the peak needs them. */
+export const withoutSurplusConsumers = (scenario: Scenario): Overrides =>
+  [...queuesByName(scenario.queues)].flatMap(([name, spec]) => {
+    if (spec.scaling === undefined) return [];
+    const kept = Math.max(spec.scaling.min, neededAtPeak(scenario, name, spec));
+    return kept < firstConsumers(spec) ? `queues.${name}.consumers=${consumersOverride(spec, kept)}` : [];
+  });

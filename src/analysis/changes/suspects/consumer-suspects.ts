@@ -39,7 +39,7 @@ export function consumerSuspects(scenario: Scenario, result: Result): ConsumerSu
       {
         is: hasGrown && rule.min < most,
         name: `the time that the autoscaler of ${name} takes to add consumers`,
-        overrides: limitOverrides(name, spec, { min: most }),
+        overrides: limitOverrides(name, spec, { min: Math.min(most, rule.max) }),
       },
     ].flatMap(({ is, ...suspect }) => (is ? { ...suspect, sinceMs: grewAtMs ?? 0 } : []));
   });

@@ -28,13 +28,15 @@ test("A strict budget needs a higher minimum of consumers, which is priced.", as
   expect(purchase).toEqual({ bought: { "queues.jobs.scaling.min": 4 }, cost: 30, verdict: "met" });
 });
 
-test("A lax budget needs only a higher maximum.", async () => {
-  const purchase = await purchaseOf(
-    "run.to=2min",
-    "traffic.page.background.0.to=2min",
-    ...withQueue("prefetch: 1, scaling: {min: 1, max: 2, backlog: 10}", "30s"),
-  );
-  expect(purchase).toEqual({ bought: { "queues.jobs.scaling.max": 4 }, cost: 20, verdict: "met" });
+test("A lax budget needs only a higher maximum, which is the number of fixed consumers.", async () => {
+  const boughtWith = async (keys: string) => {
+    const longer = ["run.to=2min", "traffic.page.background.0.to=2min"];
+    return (await purchaseOf(...longer, ...withQueue(`prefetch: 1, ${keys}`, "30s"))).bought;
+  };
+  const fixed = await boughtWith("consumers: 2");
+  expect(await boughtWith("scaling: {min: 1, max: 2, backlog: 10}")).toEqual({
+    "queues.jobs.scaling.max": fixed["queues.jobs.consumers"],
+  });
 });
 
 test("Partitions that hold an autoscaler back are bought.", async () => {

@@ -1,0 +1,79 @@
+/**
+ * What the autoscaler of a queue will do if the last traffic of a run goes on. It sees only a backlog, so it stops consumers that keep up, and
+ * adds them again once messages wait.
+ */
+
+import { range } from "d3-array";
+import { longestScaledWaitMs } from "../../model/queues/scaled-backlog.ts";
+import type { Result } from "../../result/result.ts";
+import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
+import { busiestSetShare } from "../../scenario/failures/sets.ts";
+import { busyPlaces, estimateLowestLoad } from "../../scenario/flow/flow.ts";
+import { activeFaults, periodOfFault } from "../../scenario/names.ts";
+import { KEDA, mostWorkingConsumers, queuesByName } from "../../scenario/parts/queues.ts";
+import { SCALING_TOLERANCE } from "../../scenario/parts/scaling-policies.ts";
+import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { workingConsumers } from "../../scenario/sheet/resource.ts";
+
+/** With fewer busy consumers on average, ten polls in a row find no message about once an hour, or more often. */
+const IDLE_BUSY = 0.5;
+const STEP_MS = 1000;
+
+export interface LaterBacklog {
+  /** The consumers that the autoscaler keeps without a backlog. */
+  readonly kept: number;
+  /** The age that messages reach until it has added enough again [ms]. */
+  readonly ageMs: number;
+}
+
+/** Undefined without an autoscaler, if the consumers that it keeps are enough, or if all that it may add are too few. */
+export function laterBacklog(scenario: Scenario, name: string, { clock }: Result): LaterBacklog | undefined {
+  const spec = queuesByName(scenario.queues).get(name);
+  if (spec?.scaling === undefined) return undefined;
+  const load = estimateLowestLoad(scenario, { fromMs: clock.toMs - 1, toMs: clock.toMs }).queues.get(name);
+  const { scaling: rule, consumersMax: partitions } = spec;
+  const busy = busyPlaces(load ?? { loads: [] }) * (spec.isShared ? 1 : busiestSetShare(scenario));
+  const capacityWith = (consumers: number) => workingConsumers(spec, consumers, partitions);
+  const kept = rule.min === 0 && busy < IDLE_BUSY ? 0 : Math.max(1, rule.min, Math.ceil(busy / rule.backlog));
+  if (busy <= capacityWith(kept) || busy >= capacityWith(mostWorkingConsumers(spec))) return undefined;
+
+  const messageMs = load?.loads[0]?.heldMs ?? 0;
+  const startMs = spec.start?.takes ?? 0;
+  const startsMs = range(0, KEDA.calmMs + startMs, STEP_MS);
+  const messages = { startsMs, stepMs: STEP_MS, demand: startsMs.map(() => busy), messageMs };
+  const ageMs = longestScaledWaitMs(spec, messages, { rule, partitions, capacityWith }, kept);
+  // A backlog that grows slowly takes longer than that to reach the autoscaler's target.
+  const atTargetMs = busy > capacityWith(1) ? (1 + SCALING_TOLERANCE) * rule.backlog * messageMs : 0;
+  return { kept, ageMs: Math.max(ageMs, atTargetMs) };
+}
+
+/** `laterBacklog`, if the backlog at the end of a run grows only until its autoscaler acts. The estimate knows no faults. */
+export function backlogUntilScaled(
+  scenario: Scenario,
+  name: string,
+  result: Result,
+): LaterBacklog | undefined {
+  if (activeFaults(scenario).some((fault) => periodOfFault(fault).toMs >= result.clock.toMs))
+    return undefined;
+  const later = laterBacklog(scenario, name, result);
+  return later && comparedWithRun(later, name, result) <= 0 ? later : undefined;
+}
+
+/** A run's age may differ from the estimate by this factor. */
+const ERROR = 1.25;
+
+export const isHarmless = ({ ageMs }: LaterBacklog, budget: Budget, scenario: Scenario): boolean =>
+  ERROR * ageMs <= harmlessAgeMs(budget, scenario);
+
+/** -1 if the longest wait in a run is clearly shorter than the estimate, 1 if it is clearly longer, and otherwise 0. */
+export function comparedWithRun({ ageMs }: LaterBacklog, queue: string, { books }: Result): -1 | 0 | 1 {
+  const longestMs = books?.[queue]?.lagMs.max ?? 0;
+  if (longestMs > ERROR * ageMs) return 1;
+  return ERROR * longestMs < ageMs ? -1 : 0;
+}
+
+/** The age up to which waiting messages do not count against a budget on their queue [ms]. */
+function harmlessAgeMs(budget: Budget, { queues }: Scenario): number {
+  if (budget.figure === "queueAge" || budget.figure === "bookLag") return budget.max ?? 0;
+  return queuesByName(queues).get(limitedQueue(budget))?.allowedLag ?? queues.allowedLag;
+}
