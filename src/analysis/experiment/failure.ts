@@ -4,14 +4,15 @@ import { flowText } from "../../scenario/edit/flow-text.ts";
 import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
 import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { hasAutoscaling } from "../../scenario/names.ts";
+import { consumersOverride, firstConsumers, queuesByName } from "../../scenario/parts/queues.ts";
 import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { neededAtPeak } from "../../scenario/sheet/needed-consumers.ts";
 import { gapOfFault } from "../../scenario/tested/fault-gaps.ts";
 import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
 import { scale } from "../../scenario/units/unit.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { writtenBudget } from "../../scenario/write/written.ts";
-import { withoutSurplusConsumers } from "../changes/settings/consumer-scaling.ts";
 import { keepingSystem, withoutWrittenFaults } from "./calm.ts";
 import { type PlannedRun, type Runs, secondsText, withBegin } from "./runs.ts";
 import { type Timing, windowsOf } from "./timing.ts";
@@ -97,6 +98,14 @@ export function experimentOf(
     tooLarge: k < finestK ? tooLargeText(k) : undefined,
   };
 }
+
+/** Overrides that leave out the first consumers which an autoscaler would stop, because not even the peak needs them. */
+const withoutSurplusConsumers = (scenario: Scenario): Overrides =>
+  [...queuesByName(scenario.queues)].flatMap(([name, spec]) => {
+    if (spec.scaling === undefined) return [];
+    const kept = Math.max(spec.scaling.min, neededAtPeak(scenario, name, spec));
+    return kept < firstConsumers(spec) ? `queues.${name}.consumers=${consumersOverride(spec, kept)}` : [];
+  });
 
 /** A run begins a whole number of windows before its failure, so that the failure begins with a window. */
 function startOfRunMs(scenario: Scenario, failureMs: number): number {

@@ -21,7 +21,7 @@ const NOT_LIFTED = {
     databases.*.replicas[].lag databases.*.promotion.lagMax databases.*.primaryStartTimeout
     bank.unrecognised lines[].loss access.admit sets.storage.work sets.storage.commits
     sets.logic.servers queues.NAME.consumers queues.NAME.partitions queues.*.fetch queues.*.loss queues.*.poison queues.*.ackLoss
-    queues.*.unrecognised`,
+    queues.*.unrecognised queues.*.start.takes`,
   "is a timeout or a retry: other values move errors elsewhere, and without a timeout any overload is answered in the end": `
     client.timeout.* client.retries client.retryPause client.busyPause client.jitter client.retryWhenBusy requests.*.retries
     requests.*.retryPause requests.*.backOff partners.*.timeout services.*.calls.*.retries services.*.calls.*.cancel bank.timeout bank.retries
@@ -31,7 +31,7 @@ const NOT_LIFTED = {
     **.overload.** priorities.* ladder.** client.retryBudget.* client.deadlines.* network.breakers.* services.*.calls.*.breaker.*
     services.*.health.timeout services.*.health.successes services.*.health.restart services.*.health.passive.* services.*.health.answeredBy
     services.*.health.outMax services.*.health.whenMore services.*.scaling.by services.*.scaling.target services.*.scaling.request
-    services.*.scaling.calm routes[].quality.* routes[].holdDown routes[].holdDownMax sets.health.**`,
+    services.*.scaling.calm queues.*.scaling.* routes[].quality.* routes[].holdDown routes[].holdDownMax sets.health.**`,
   "chooses a design, or is part of one that the file chooses": `
     requests.*.home items.*.count partners.*.whenFull services.*.servers services.*.shards services.*.whenFull services.*.choose
     services.*.does**.from services.*.does**.shards services.*.calls.*.poolTo services.*.calls.*.whenFailed services.*.calls.*.cache.location

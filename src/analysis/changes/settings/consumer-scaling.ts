@@ -1,15 +1,11 @@
 /** Changes of the autoscalers of queues: a higher maximum, and a higher minimum. */
 
-import { range } from "d3-array";
 import { allDigitsText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
 import { listText } from "../../../result/text/listed.ts";
 import { laterBacklog } from "../../../run/settling/later-consumers.ts";
-import { busiestSetShare } from "../../../scenario/failures/sets.ts";
-import { busyPlaces, estimateLoad } from "../../../scenario/flow/flow.ts";
 import {
-  CONSUMERS_MAX,
   type ConsumerScaling,
   consumersOverride,
   firstConsumers,
@@ -19,11 +15,8 @@ import {
   queuesByName,
 } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { workingConsumers } from "../../../scenario/sheet/resource.ts";
+import { neededAtPeak } from "../../../scenario/sheet/needed-consumers.ts";
 import type { SettingChange } from "./change.ts";
-
-/** The utilisation that consumers are sized for at the peak. */
-const UTILISATION = 0.8;
 
 /** A queue whose autoscaler has added consumers in a run, or would need to. */
 export interface GrowingQueue {
@@ -46,18 +39,6 @@ export function growingQueues(scenario: Scenario, result: Result): GrowingQueue[
       needed > mostWorkingConsumers(spec) || laterBacklog(scenario, name, result) !== undefined;
     return grewAtMs !== undefined || willGrow ? { name, spec, rule: spec.scaling, needed, grewAtMs } : [];
   });
-}
-
-/** No number is enough for a hot partition. The consumers that evenly spread messages would need stand in for it. */
-function neededAtPeak(scenario: Scenario, name: string, spec: QueueSpec): number {
-  const load = estimateLoad(scenario).queues.get(name) ?? { loads: [] };
-  const wanted = (busyPlaces(load) * (spec.isShared ? 1 : busiestSetShare(scenario))) / UTILISATION;
-  const { consumersMax } = spec;
-  const most = consumersMax === undefined ? CONSUMERS_MAX : PARTITIONS_MAX;
-  const least = Math.min(most, Math.max(1, Math.ceil(wanted)));
-  const isEnough = (count: number) =>
-    workingConsumers(spec, count, consumersMax && Math.max(count, consumersMax)) >= wanted;
-  return range(least, most + 1).find(isEnough) ?? least;
 }
 
 /** The overrides of an autoscaler's limits. The queue begins with at least its minimum. */
@@ -138,11 +119,3 @@ export function consumerScalingChanges(scenario: Scenario, result: Result): Sett
     ];
   });
 }
-
-/** Overrides that leave out the first consumers which an autoscaler would stop, because not even the peak needs them. */
-export const withoutSurplusConsumers = (scenario: Scenario): Overrides =>
-  [...queuesByName(scenario.queues)].flatMap(([name, spec]) => {
-    if (spec.scaling === undefined) return [];
-    const kept = Math.max(spec.scaling.min, neededAtPeak(scenario, name, spec));
-    return kept < firstConsumers(spec) ? `queues.${name}.consumers=${consumersOverride(spec, kept)}` : [];
-  });
