@@ -53,4 +53,4 @@ function importedModules(): string[] {
     .flatMap(([, module]) => module ?? []);
 }
 
-const IMPORT = /(?:from |import\()"(?:\.\.\/)+src\/([^"]+)\.ts"/g;
+const IMPORT = /(?:from |import\()"(?:\.\.\/)+src\/(?!build\/)([^"]+)\.ts"/g;

@@ -109,7 +109,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     "scenario",
     "result",
   ],
-  build: ["what-if", "report"],
+  build: ["report"],
   // The map of what a program can import.
   "index.ts": [
     "findings",

@@ -92,7 +92,7 @@ test("every package that package.json lets users install is imported from src", 
   const pattern = /\b(?:from|import|resolve)\s*\(?\s*"(@?\w[\w@./:-]*)"/g;
   // What these import is bundled, or only builds.
   const run = source.filter(
-    ({ path }) => !/^src\/(?:build|web\/what-if)\/.*\.js$|^src\/web\/editor\/page\//.test(path),
+    ({ path }) => !/^src\/(?:build\/|web\/what-if\/vega\.ts|web\/editor\/page\/)/.test(path),
   );
   const imported = run.flatMap(({ code }) =>
     [...code.matchAll(pattern)].map(([, name = ""]) => packageOf(name)),

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-
-const { packageFolder } = await import(new URL("../../src/build/licences.js", import.meta.url).href);
+import { packageFolder } from "../../src/build/licences.ts";
 
 test.each([
   ["/my work ü/node_modules/yaml/dist/a.js", "/my work ü/node_modules/yaml"],

@@ -35,8 +35,8 @@ beforeEach(() => {
   for (const path of ["src/build", "src/result/engine-version.ts"])
     cpSync(join(ROOT, path), join(clone, path), { recursive: true });
   symlinkSync(join(ROOT, "node_modules"), join(clone, "node_modules"), "junction");
-  write("src/build/bundle.js", BUNDLER);
-  write("src/build/declarations.js", 'console.log("declarations");');
+  write("src/build/bundle.ts", BUNDLER);
+  write("src/build/declarations.ts", 'console.log("declarations");');
   checkOut("1.0.0", "old");
 });
 
@@ -60,7 +60,7 @@ const outputOf = (command: string, env = process.env) =>
   execSync(command, { cwd: clone, env, encoding: "utf8", stdio: "pipe" }).trim();
 const prepare = (command = "ci") =>
   outputOf(manifest.scripts.prepare, { ...process.env, npm_command: command });
-const build = () => outputOf("node src/build/build.js");
+const build = () => outputOf("node src/build/build.ts");
 const run = () => outputOf("node dist/bundle/main.js");
 
 test("an updated clone runs the old code under the old version until `npm ci`, and then the new code", () => {
@@ -74,7 +74,7 @@ test("an updated clone runs the old code under the old version until `npm ci`, a
 test("bundles are rebuilt after a unit test has compiled the changed source", () => {
   build();
   checkOut("1.0.0", "new");
-  outputOf(`node -e "import('./src/build/compile.js').then(({ compile }) => compile())"`);
+  outputOf(`node -e "import('./src/build/compile.ts').then(({ compile }) => compile())"`);
   build();
   expect(run()).toBe("1.0.0 new");
 });
@@ -96,6 +96,11 @@ test("modules that another version has written are replaced or removed", () => {
   prepare();
   expect(run()).toBe("1.0.0 old");
   expect(existsSync(join(clone, "dist/result/main.browser.js"))).toBe(false);
+});
+
+test("the build writes no compiled copy of itself", () => {
+  build();
+  expect(existsSync(join(clone, "dist/build"))).toBe(false);
 });
 
 test("`npm ci` bundles the installed packages, even if no source has changed", () => {

@@ -44,7 +44,7 @@ const FILE = "it's a desk.yaml";
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "hongbao-package-"));
   // The tests have built the program, so packing needs only the declarations.
-  bash("node src/build/declarations.js", ROOT);
+  bash("node src/build/declarations.ts", ROOT);
   bash(`npm pack --ignore-scripts --silent --pack-destination "${folder}"`, ROOT);
   tarball = readdirSync(folder).find((name) => name.endsWith(".tgz")) ?? "";
   repository = newRepository("dependent");

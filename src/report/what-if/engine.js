@@ -2,7 +2,7 @@
 
 export const data = JSON.parse(document.getElementById("what-if-data").textContent);
 
-/** The text of the engine and of the page on which people change the system, as src/build/bundle.js has compressed them. */
+/** The text of the engine and of the page on which people change the system, as src/build/bundle.ts has compressed them. */
 export const packedText = () => document.getElementById("what-if-engine").textContent;
 
 let unpackedTexts;

@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { build } from "rolldown";
-import { bundleCommandLine } from "./command-line.js";
-import { DIST } from "./files.js";
-import { bundleForBrowsers } from "./for-browsers.js";
-import { licencesOf } from "./licences.js";
-import { engineElement, openPage } from "./open-page.js";
-import { packed } from "./packed.js";
+import { build, type Plugin } from "rolldown";
+import { bundleCommandLine } from "./command-line.ts";
+import { DIST } from "./files.ts";
+import { bundleForBrowsers } from "./for-browsers.ts";
+import { licencesOf } from "./licences.ts";
+import { engineElement, openPage } from "./open-page.ts";
+import { packed } from "./packed.ts";
 
 const BUNDLE = join(DIST, "bundle/");
 const FOR_BROWSERS = join(DIST, "browser/");
@@ -28,7 +28,7 @@ const ENTRIES = {
 const APART = ["piscina", "vega", "vega-lite", "bullmq", "ioredis"];
 
 /** Loads the compiler's source map of each module, so that the maps of the bundle lead to the TypeScript sources. */
-const throughMaps = {
+const throughMaps: Plugin = {
   name: "through-maps",
   load: (id) =>
     id.startsWith(DIST)
@@ -36,10 +36,10 @@ const throughMaps = {
       : undefined,
 };
 
-async function bundleForNode() {
+async function bundleForNode(): Promise<void> {
   rmSync(BUNDLE, { recursive: true, force: true });
-  const modules = [];
-  const listModules = { name: "list-modules", moduleParsed: ({ id }) => void modules.push(id) };
+  const modules: string[] = [];
+  const listModules: Plugin = { name: "list-modules", moduleParsed: ({ id }) => void modules.push(id) };
   await build({
     input: Object.fromEntries(Object.entries(ENTRIES).map(([name, file]) => [name, DIST + file])),
     platform: "node",
@@ -68,7 +68,7 @@ async function bundleForNode() {
  * Bundles the compiled modules for Node.js into few files, which start faster and run faster. Bundles those for browsers into the engine
  * that reports contain, and into the page of `hongbao open`.
  */
-export async function bundle() {
+export async function bundle(): Promise<void> {
   await bundleForNode();
   const engine = await bundleForBrowsers("web/editor/worker.js", "iife");
   const page = await bundleForBrowsers("web/editor/page/main.js", "es");

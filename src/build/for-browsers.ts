@@ -2,12 +2,12 @@ import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import iconv from "iconv-lite";
-import { build } from "rolldown";
+import { build, type Plugin } from "rolldown";
 
-const pathOf = (path) => fileURLToPath(new URL(path, import.meta.url));
+const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
 /** `NAME.browser.ts` replaces `NAME.ts`, which needs Node.js. */
-function inBrowsers(wanted, importer) {
+function inBrowsers(wanted: string, importer: string | undefined): string | undefined {
   if (!wanted.startsWith(".") || importer === undefined) return undefined;
   const file = resolve(dirname(importer), wanted).replace(/\.js$/, ".browser.js");
   return existsSync(file) ? file : undefined;
@@ -20,17 +20,21 @@ const LABELS = [
   ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map((i) => `windows-125${i}`),
   ...[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 13, 14, 15, 16].map((i) => `iso-8859-${i}`),
 ];
-const plainName = (name) => name.toLowerCase().replace(/[^0-9a-z]/g, "");
+const plainName = (name: string): string => name.toLowerCase().replace(/[^0-9a-z]/g, "");
 
 /** The browsers' name for each name of iconv-lite, which the command line uses: "shift_jis" for "cp932". */
-function browserNames() {
+function browserNames(): Record<string, string | undefined> {
   // The first use loads the table.
   iconv.encodingExists("utf8");
-  const pageOf = (name) => (typeof iconv.encodings[name] === "string" ? pageOf(iconv.encodings[name]) : name);
+  const encodings = iconv.encodings ?? {};
+  const pageOf = (name: string): string => {
+    const definition = encodings[name];
+    return typeof definition === "string" ? pageOf(definition) : name;
+  };
   const labels = new Map(LABELS.map((label) => [pageOf(plainName(label)), label]));
   // Browsers have only the larger successors of these two.
   labels.set("cp936", "gbk").set("cp950", "big5");
-  return Object.fromEntries(Object.keys(iconv.encodings).map((name) => [name, labels.get(pageOf(name))]));
+  return Object.fromEntries(Object.keys(encodings).map((name) => [name, labels.get(pageOf(name))]));
 }
 
 /** Browsers decode code pages themselves. */
@@ -51,11 +55,11 @@ const GEOGRAPHY = /^(?:d3-geo|vega-projection|topojson-client)$/;
 const NO_GEOGRAPHY = "\0no-geography";
 const GEOGRAPHY_NAMES = "export let projection, geoArea, geoBounds, geoCentroid, feature, mesh;";
 
-const forBrowsers = {
+const forBrowsers: Plugin = {
   name: "for-browsers",
   resolveId(wanted, importer) {
     if (wanted === "node:path") return this.resolve("pathe", pathOf("./"));
-    if (wanted === "vega" && importer?.endsWith("draw.js")) return pathOf("../web/what-if/vega.js");
+    if (wanted === "vega" && importer?.endsWith("draw.js")) return pathOf("../../dist/web/what-if/vega.js");
     if (wanted === "iconv-lite") return CODE_PAGES;
     if (UNUSED_TRANSFORMS.test(wanted)) return NOTHING;
     if (GEOGRAPHY.test(wanted)) return NO_GEOGRAPHY;
@@ -72,7 +76,11 @@ const forBrowsers = {
  * @param name the global variable with the module's exports, for an "iife"
  * @returns the script, and the files that it contains
  */
-export async function bundleForBrowsers(input, format, name) {
+export async function bundleForBrowsers(
+  input: string,
+  format: "iife" | "es",
+  name?: string,
+): Promise<{ code: string; modules: string[] }> {
   const { output } = await build({
     input: pathOf(`../../dist/${input}`),
     platform: "browser",

@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import type { WhatIfAssets } from "../report/assets.ts";
 import { unlessOldBrowser } from "../report/old-browser.ts";
-import { startingSystems } from "./starting-systems.js";
+import { startingSystems } from "./starting-systems.ts";
 
-const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
-const hashOf = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
+const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
+const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 
 /** The colours, the map, the strips, the form and the survey are those of reports. */
 const STYLES = [
@@ -19,13 +20,19 @@ const STYLES = [
   "../web/editor/page/rehearsal/style.css",
 ];
 
+interface OpenPage {
+  /** The page before and after the engine's element. */
+  readonly before: string;
+  readonly after: string;
+  /** How a policy names the page's script and style. */
+  readonly hashes: WhatIfAssets["hashes"];
+}
+
 /**
  * The page of `hongbao open`, without its engine. Its policy allows only its own scripts and style, and connections to the server that it
  * comes from.
- *
- * @returns the page before and after the engine's element, and how a policy names its script and its style
  */
-export function openPage({ code, licences }) {
+export function openPage({ code, licences }: { code: string; licences: string }): OpenPage {
   // Inside an element, only these two end a script or change how it is read.
   const script = code.replaceAll("</script", "<\\/script").replaceAll("<!--", "<\\!--");
   const style = STYLES.map(read).join("");
@@ -55,4 +62,5 @@ export function openPage({ code, licences }) {
 }
 
 /** The element that `startEngine` of the page reads. */
-export const engineElement = (engine) => `<script type="text/plain" id="engine">${engine}</script>\n`;
+export const engineElement = (engine: string): string =>
+  `<script type="text/plain" id="engine">${engine}</script>\n`;

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { DIST, SRC } from "./files.js";
+import { DIST, SRC } from "./files.ts";
 
 const TSC = join(dirname(createRequire(import.meta.url).resolve("typescript/package.json")), "bin/tsc");
 /** The `outDir` of the tsconfig.json in this folder. */
@@ -23,6 +23,6 @@ for (const module of reached) {
   const text = readFileSync(join(EMITTED, `${module}.d.ts`), "utf8");
   mkdirSync(join(TYPES, dirname(module)), { recursive: true });
   writeFileSync(join(TYPES, `${module}.d.ts`), text);
-  for (const [, path] of text.matchAll(RELATIVE)) reached.add(join(dirname(module), path));
+  for (const [, path = ""] of text.matchAll(RELATIVE)) reached.add(join(dirname(module), path));
 }
 rmSync(EMITTED, { recursive: true });
