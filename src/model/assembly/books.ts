@@ -18,6 +18,7 @@ import { type Bundle, bundleTime, inBundles } from "../../scenario/scale/bundles
 import { isRealSize, realSizePlan } from "../../scenario/scale/queue-scale.ts";
 import { kindsCalled, kindsOfWork } from "../../scenario/services/work.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import type { KnownKeys } from "../base/known-keys.ts";
 import type { DeliveryId } from "../base/numbers.ts";
 import { FIRST_OWN } from "../base/step.ts";
 import { turnsOfFaults } from "../overload/unseen-calls.ts";
@@ -26,12 +27,13 @@ import type { WorldParams } from "../parameters/world-params.ts";
 import { setsAsPublisher } from "../places/queue-places.ts";
 import { BackOffice } from "../queues/back-office.ts";
 import { Book, NOT_SIMULATED } from "../queues/book.ts";
+import type { BrokerOptions } from "../queues/brokers.ts";
 import { ConsumerFleet } from "../queues/consumer-fleet.ts";
 import { CopiedCalls } from "../queues/copied-calls.ts";
 import { MessageCentre } from "../queues/message-centre.ts";
 import { MessageQueue } from "../queues/queue.ts";
 import type { MessageQueueOptions } from "../queues/queue-options.ts";
-import { Reconciliation } from "../queues/reconciliation.ts";
+import { Reconciliation, type ReconciliationOptions } from "../queues/reconciliation.ts";
 import { aboutMessage } from "../requests/custom/about.ts";
 import { NONE, REQUEST_VERB_PUBLISH } from "../requests/custom/program.ts";
 import { probeOf } from "../requests/service-mail.ts";
@@ -187,7 +189,7 @@ function makePasses(
   return (enabled ? [first, ...further] : []).map(
     (pass, i) =>
       new Reconciliation({
-        ...pass,
+        ...(pass satisfies KnownKeys<typeof pass, ReconciliationOptions>),
         simulation,
         centre,
         queue,
@@ -247,6 +249,20 @@ interface QueueParts {
   bundle: Bundle;
 }
 
+/** The keys of a queue that are converted for `MessageQueue`, or that other components read. */
+type OtherQueueKey =
+  | "serviceTime"
+  | "batch"
+  | "order"
+  | "calls"
+  | "unrecognised"
+  | "allowedLag"
+  | "scaling"
+  | "start"
+  | "in"
+  | "isShared"
+  | "bytes";
+
 /** The queue of a book. Its consumers record the messages in `centre`. */
 function makeQueue(
   { params, set, campusLimits }: OfficeOptions,
@@ -260,7 +276,7 @@ function makeQueue(
   const stream = openStream(params.seed, `${name}/${set.name}`);
   const k = isRealSize(name, spec, params.k) ? 1 : params.k;
   return new MessageQueue({
-    ...spec,
+    ...(spec satisfies KnownKeys<QueueSpec, MessageQueueOptions, OtherQueueKey>),
     name: memberId(set.name, name),
     simulation,
     k,
@@ -277,7 +293,14 @@ function makeQueue(
       (fault) => fault.kind === "stopConsumers" && fault.queue === name && impairsConsumers(fault),
     ),
     // Tracking the messages that are not flushed costs time.
-    brokers: brokers && { ...spec.brokers, count: brokers.outages.length },
+    brokers: brokers && {
+      ...(spec.brokers satisfies KnownKeys<
+        QueueSpec["brokers"],
+        BrokerOptions,
+        "failover" | "minInsyncReplicas"
+      >),
+      count: brokers.outages.length,
+    },
     stream,
     keyedEvery: bundle.isEven ? bundle.size : 1,
     // Each message would keep an event in memory that never happens.

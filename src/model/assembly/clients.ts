@@ -4,6 +4,7 @@ import { activeActions } from "../../scenario/names.ts";
 import { retriesOf, timeoutOf, triesForMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import type { KnownKeys } from "../base/known-keys.ts";
 import type { RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN } from "../base/step.ts";
@@ -68,7 +69,11 @@ export function callUntil(
 function policyOf({ scenario }: WorldParams): ClientPolicy {
   const { timeout, deadlines } = scenario.client;
   return {
-    ...scenario.client,
+    ...(scenario.client satisfies KnownKeys<
+      typeof scenario.client,
+      ClientPolicy,
+      "timeout" | "deadlines" | "retryBudget" | "retryShare" | "again" | "later"
+    >),
     timeoutMs: timeoutsMs(timeout),
     ...(deadlines.kind === "travel" ? { reserve: deadlines.reserve } : {}),
   };

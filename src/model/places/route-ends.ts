@@ -3,8 +3,9 @@ import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { usualLateMs } from "../../scenario/parts/routes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { KnownKeys } from "../base/known-keys.ts";
 import type { RegionIndex } from "../base/numbers.ts";
-import { IncomingLine, Line } from "../lines/line.ts";
+import { IncomingLine, Line, type LineParams } from "../lines/line.ts";
 import { HELLO, type LinePost } from "../lines/line-post.ts";
 import { PathProbes } from "../lines/path-probes.ts";
 import type { WayTo } from "../lines/region-lines.ts";
@@ -65,7 +66,7 @@ function makeLine(params: NetworkParams, line: LineSpec, from: string): Line {
     impairment ? { ...period, impairment } : [],
   );
   return new Line({
-    ...line,
+    ...(line satisfies KnownKeys<LineSpec, LineParams, "id" | "between">),
     name: `${line.id} from ${from}`,
     scaleK: params.k,
     capacity: new Steps(boundsOf(impaired), (atMs) => impairmentsAt(impaired, atMs).capacityShare),

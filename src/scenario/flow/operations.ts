@@ -1,31 +1,12 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
-import type { ReadSource } from "../parts/services.ts";
+import type { ReadSource, ServiceWork } from "../parts/services.ts";
 
-/** A step of the work of a request or a service. */
-export interface Operation {
-  readonly logic?: DistributionSpec | undefined;
-  readonly wait?: DistributionSpec | undefined;
-  readonly read?: string | number | undefined;
-  /** Share of the reads or calls that caches answer; by default that of the cache. */
-  readonly hit?: number | undefined;
-  readonly write?: string | number | undefined;
-  readonly take?: string | undefined;
-  readonly keep?: string | undefined;
-  readonly publish?: string | undefined;
-  readonly call?: string | undefined;
-  readonly from?: ReadSource | undefined;
+/** A step of the work of a request or a service. Services have all keys of requests, but only requests may draw `times` from a distribution. */
+export interface Operation extends Readonly<Omit<NonNullable<ServiceWork["does"]>[number], "times">> {
   /** Number of successive calls, or of messages; 1 by default. */
   readonly times?: number | DistributionSpec | undefined;
-  readonly all?: readonly ParallelCall[] | undefined;
-}
-
-interface ParallelCall {
-  readonly call: string;
-  readonly from?: ReadSource | undefined;
-  readonly times?: number | undefined;
-  readonly shards?: "all" | "one" | undefined;
 }
 
 /** An element of `does`: an operation, or a part with several operations that only some requests need. */
