@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sentencesAfterHeadline } from "../../src/result/ask/sentences.ts";
 import { ASKED, systemWithReferences, withReadBack } from "../system/limits/every-question.ts";
 
 /** `SYSTEMS=10 SEED=b ASK=room,edge npm run study -- test/study/every-question.study.ts`. Prints all answers, so that people can read them, too. */
@@ -17,7 +18,7 @@ test.each(SEEDS)(
       const answer = await ask(question);
       const found = (await refuted(answer)).map((claim) => `WRONG: ${claim}`);
       process.stdout.write(
-        `${[`${seed} ${question}:`, answer.headline, ...answer.told, ...found].join("\n  ")}\n`,
+        `${[`${seed} ${question}:`, answer.headline, ...sentencesAfterHeadline(answer), ...found].join("\n  ")}\n`,
       );
       wrong.push(...found);
     }

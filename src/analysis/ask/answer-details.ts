@@ -36,7 +36,7 @@ export interface AnswerDetails {
   /** The most important one first: it is the headline. */
   readonly findings: readonly AnswerFinding[];
   /** In place of findings, for an answer that is a table and does not rest on the scenario's own run. */
-  readonly heading?: Pick<AskResult, "headline" | "told">;
+  readonly headline?: string;
   readonly tries: readonly Try[];
   /** For `why` and `cure`: the unchanged run, with the causes or fixes that were found. */
   readonly explained?: Result;

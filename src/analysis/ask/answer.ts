@@ -31,7 +31,7 @@ export async function answer(question: QuestionName, asked: Experiment): Promise
       search: { isRunning: true },
     }),
   );
-  if (details.heading !== undefined) return tableAnswer(header, details, experiment.trials);
+  if (details.headline !== undefined) return tableAnswer(header, details, experiment.trials);
   return sentenceAnswer(header, details, experiment, otherSeeds);
 }
 
@@ -50,10 +50,10 @@ const headerOf = (question: QuestionName, scenario: Scenario): Header => ({
   question,
 });
 
-/** An answer that is a table with a heading, such as that on failures. */
+/** An answer that is a table with a headline, such as that on failures. */
 function tableAnswer(header: Header, details: AnswerDetails, { runs, events }: Trials): AskResult {
-  const { tone, heading = { headline: "", told: [] }, more: data } = details;
-  return { ...header, tone, ...heading, ...data, tries: [], runs, events };
+  const { tone, headline = "", more: data } = details;
+  return { ...header, tone, headline, ...data, tries: [], runs, events };
 }
 
 /** An answer that is a list of sentences, the first of which is its headline. */
@@ -84,7 +84,7 @@ async function sentenceAnswer(
     if (isInterrupted) allFindings.unshift({ kind: "incomplete" });
     wording = { findings: allFindings.flatMap(answerRecords) };
   }
-  const [headline = "", ...told] = (wording.findings ?? []).map(({ text }) => text);
+  const headline = wording.findings?.[0]?.text ?? "";
 
   const dependsOnSeed = otherSeeds.unlucky !== undefined || otherSeeds.count !== undefined;
   // `why` and `cure` try changes in a run that meets its budgets only if users had an impact nevertheless.
@@ -94,7 +94,6 @@ async function sentenceAnswer(
     ...header,
     tone: needsWarning ? "warn" : tone,
     headline,
-    told,
     ...wording,
     ...data,
     ...interruption,

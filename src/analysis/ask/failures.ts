@@ -21,12 +21,6 @@ export async function answer(
 }
 
 function detailsOf(failures: FailureSurvey): AnswerDetails {
-  const { tone, headline, terms, warnings } = surveySummary(failures);
-  return {
-    tone,
-    findings: [],
-    heading: { headline, told: [terms, ...warnings] },
-    tries: [],
-    more: { failures },
-  };
+  const { tone, headline } = surveySummary(failures);
+  return { tone, findings: [], headline, tries: [], more: { failures } };
 }

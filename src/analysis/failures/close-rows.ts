@@ -28,7 +28,7 @@ function isClose({ entry, seen }: GateRow, judged: GateVerdict): boolean {
   if (judged.verdict === "no data") return false;
   // Chance has decided between the seeds.
   if (judged.verdict === "undecided") return judged.misses > 0;
-  const values = seen.flatMap(({ budgets = [], lasting }) => [...budgets, ...(lasting?.budgets ?? [])]);
+  const values = seen.flatMap(({ budgets, lasting }) => [...budgets, ...(lasting?.budgets ?? [])]);
   if (judged.verdict === "fail") return isNarrowMiss(entry, judged, values);
   if (judged.accepted?.isNeeded) return isNearAccepted(judged, judged.accepted);
   // A failure that only has to be contained may miss budgets while it lasts.

@@ -1,4 +1,5 @@
 import type { AskResult } from "../../result/ask/asked.ts";
+import { sentencesAfterHeadline } from "../../result/ask/sentences.ts";
 import { plainLine, wrapped } from "../../result/text/terminal-text.ts";
 import { CONTINUE_SEARCH } from "../run/answer-text.ts";
 import { explanationLines } from "../summary.ts";
@@ -18,7 +19,7 @@ export function askResultLines(
   footer: readonly string[] = [],
   shortened?: (command: string) => string,
 ): string[] {
-  const { headline, told: details, tries, edge, alerts, form } = asked;
+  const { headline, tries, edge, alerts, form } = asked;
   if (asked.failures !== undefined) return surveyLines(asked.failures, hasDetails, footer, shortened);
   // A search for causes keeps runs that no sentence needs.
   const isTold = (set: readonly string[]) =>
@@ -26,7 +27,7 @@ export function askResultLines(
     asked.findings?.some((finding) => finding.set?.join() === set.join()) !== false;
   const changed = tries.filter(({ set, isIntermediate }) => set.length > 0 && isTold(set) && !isIntermediate);
   return [
-    ...(form ? explanationLines(form) : [headline, ...details].flatMap(paragraphLines)),
+    ...(form ? explanationLines(form) : [headline, ...sentencesAfterHeadline(asked)].flatMap(paragraphLines)),
     ...(alerts === undefined ? [] : ["", ...timetableLines(alerts)]),
     ...(form && asked.untried ? ["", CONTINUE_SEARCH] : []),
     ...(footer.length === 0 ? [] : ["", ...footer]),

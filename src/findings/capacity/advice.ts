@@ -238,7 +238,7 @@ export function missedPeakTexts(demand: Order["demand"]): string[] {
 /** What a plan leaves out, for all options. */
 function untestedTexts(order: Order): string[] {
   const { withoutFaults, demand, failures, undecidable, limits, isConditional } = order;
-  const reasons = failures.whyUntested?.join("; ") ?? "";
+  const reasons = failures.whyUntested.join("; ");
   return [
     ...(withoutFaults
       ? [

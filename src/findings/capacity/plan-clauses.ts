@@ -55,7 +55,7 @@ export function confirmationClauses({ choices, recommended }: Order): string[] {
 }
 
 export function testedFailureClauses({ failures, gate, recommended }: Order): string[] {
-  const { count, tested = [], isEachCampus } = failures;
+  const { count, tested, isEachCampus } = failures;
   const gateFailures = gate?.others ?? [];
   const clauses: string[] = [];
   if (count === 0) clauses.push("the options were not tested with failures");

@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { AskResult, Tried } from "../../result/ask/asked.ts";
+import { sentencesAfterHeadline } from "../../result/ask/sentences.ts";
 import { listText } from "../../result/text/listed.ts";
 import { linesMarkup, notesMarkup } from "../form-markup.ts";
 import { bar, html, type Markup } from "../markup.ts";
@@ -20,15 +21,8 @@ const TITLES: Readonly<Record<string, string>> = {
 /** All answers of `hongbao ask` about the run, with the runs that support them. */
 export function answersFound(answers: readonly AskResult[]): Markup {
   return html`${answers.map(
-    ({
-      question,
-      headline,
-      told: details,
-      plan,
-      tries,
-      form,
-    }) => html`<h3>${TITLES[question] ?? question}</h3>
-${form === undefined ? html`<p>${[headline, ...details].map((line) => html`<bdi>${line}</bdi> `)}</p>` : html`${linesMarkup(form)}${notesMarkup(form)}`}
+    ({ question, headline, findings, plan, tries, form }) => html`<h3>${TITLES[question] ?? question}</h3>
+${form === undefined ? html`<p>${[headline, ...sentencesAfterHeadline({ findings })].map((line) => html`<bdi>${line}</bdi> `)}</p>` : html`${linesMarkup(form)}${notesMarkup(form)}`}
 ${plan === undefined ? null : planSheet(plan)}${triesTable(tries)}`,
   )}`;
 }
@@ -49,7 +43,7 @@ export function triesTable(tries: readonly Tried[]) {
     // Runs that ended once a goal was missed have no counts.
     [
       "runs",
-      ({ seeds, bySeed = seeds }) =>
+      ({ seeds, bySeed }) =>
         `${countLabel(seeds.length)}${bySeed.length < seeds.length ? ` (${bySeed.length} complete)` : ""}`,
     ],
     [

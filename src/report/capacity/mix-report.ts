@@ -51,11 +51,11 @@ function bars(result: MixResult): Markup | null {
 
 function money({ axes, mixes, cheapest, unit }: MixResult): Markup | null {
   const mix = mixes[cheapest ?? -1];
-  if (mix?.parts === undefined) return null;
+  if (mix === undefined) return null;
   const rest = mix.cost - mix.parts.reduce((sum, part) => sum + part, 0);
   const items = axes.map(({ path }, i) => [
     partText(path, mix.values[i] ?? ""),
-    amountText(mix.parts?.[i] ?? 0),
+    amountText(mix.parts[i] ?? 0),
   ]);
   const others = rest > 0.001 * mix.cost ? [["Everything else", amountText(rest)]] : [];
   const rows = [...items, ...others, [`Total, ${unit}`, amountText(mix.cost)]];

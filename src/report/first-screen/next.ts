@@ -1,3 +1,4 @@
+import { sentencesAfterHeadline } from "../../result/ask/sentences.ts";
 import { explanationMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
 import type { View } from "../view.ts";
@@ -12,7 +13,7 @@ export function next({ answers }: View): Markup | null {
   const found = TO_DO.flatMap((question) => answers.filter((of) => of.question === question));
   if (found.length === 0) return null;
   return html`<section id="next" aria-labelledby="next-title"><h2 id="next-title">What to do</h2>${found.map(
-    ({ question, headline, told, form }) => html`<h3>${WHEN[question as (typeof TO_DO)[number]]}</h3>
-${form === undefined ? html`<ul>${[headline, ...told].map((line) => html`<li><bdi>${withNbsp(line)}</bdi></li>`)}</ul>` : explanationMarkup({ ...form, lines: form.lines.filter((line) => line.question !== "what") })}`,
+    ({ question, headline, findings, form }) => html`<h3>${WHEN[question as (typeof TO_DO)[number]]}</h3>
+${form === undefined ? html`<ul>${[headline, ...sentencesAfterHeadline({ findings })].map((line) => html`<li><bdi>${withNbsp(line)}</bdi></li>`)}</ul>` : explanationMarkup({ ...form, lines: form.lines.filter((line) => line.question !== "what") })}`,
   )}</section>`;
 }

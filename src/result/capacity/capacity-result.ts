@@ -78,13 +78,13 @@ export const capacityResultSchema = z.strictObject({
   notes: z.array(z.string()),
   /** Absent for labs. */
   sheet: sheetSchema.optional(),
-  /** Absent for labs whose clients wait for answers, and in older results. */
+  /** Absent for labs whose clients wait for answers. */
   system: systemSchema.optional(),
   /** The purchases for a plan. Absent without a plan, for labs, and with ambiguous input. */
   order: orderSchema.optional(),
   /** The user's scenario with options of the plan. Absent if none was written. */
   written: z.array(writtenScenarioSchema).optional(),
-  /** Absent if nothing has to be bought, for labs, and in older results. */
+  /** Absent if nothing has to be bought, and for labs. */
   curve: curveSchema.optional(),
   /** The numbers of all tested values, in the order of `tested.points`. */
   values: z.array(z.number()),

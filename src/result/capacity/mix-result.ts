@@ -39,7 +39,7 @@ export const mixResultSchema = z.strictObject({
   /** For each axis, the cheapest mix with one step less. The budgets that it misses show why less is not enough. */
   fewer: z.array(z.strictObject({ axis: z.number(), mix })),
   budgets: z.array(searchedBudgetSchema),
-  /** The goals in words, by the ids of their budgets; absent for labs, and in older results. */
+  /** The goals in words, by the ids of their budgets; absent for labs. */
   goals: z.record(z.string(), z.string()).optional(),
   /** All tested mixes, cheapest first. Their figures are at the same index of `tested.points`. */
   mixes: z.array(
@@ -47,9 +47,9 @@ export const mixResultSchema = z.strictObject({
       /** A value for each axis. */
       values: z.array(z.string()),
       cost: z.number(),
-      /** The cost of each axis; older results lack it. */
-      parts: z.array(z.number()).optional(),
-      /** The part with the highest utilisation; older results lack it. */
+      /** The cost of each axis. */
+      parts: z.array(z.number()),
+      /** The part with the highest utilisation, if a run has measured one. */
       fullest: z.strictObject({ name: z.string(), busy: z.number() }).optional(),
       seeds: z.number(),
       verdict: z.enum(["holds", "breaks", "no data"]),

@@ -36,8 +36,8 @@ const part = z.strictObject({
       key: z.string(),
       /** A noun that fits after "2 more" or "twice the". */
       what: z.string(),
-      /** `what` for a single unit; absent in older results. */
-      one: z.string().optional(),
+      /** `what` for a single unit. */
+      one: z.string(),
       count: positive,
       isCounted: z.boolean(),
       /** The contents of each unit, if the name does not say it: "a database with 12 logic servers". */
@@ -57,7 +57,7 @@ const bottleneck = z.strictObject({ part: z.string(), region: z.string().optiona
 export const systemSchema = z.strictObject({
   /** The scenario's own traffic. */
   own: spike,
-  /** That traffic over time, if the search varied the load of an architecture. Older results lack it. */
+  /** That traffic over time, if the search varied the load of an architecture. */
   demand: demandSchema.optional(),
   /** The planned traffic, if the command names one. */
   plan: spike.nullable(),
@@ -69,7 +69,7 @@ export const systemSchema = z.strictObject({
   goals: z.record(z.string(), z.string()),
   /** Assumptions of the answer about sizes that the scenario does not set. */
   needs: z.array(needSchema),
-  /** Parts whose load the scenario does not limit, with the limits that it could have: "cores", "threads". Older results lack them. */
+  /** Parts whose load the scenario does not limit, with the limits that it could have: "cores", "threads". Absent without any. */
   unlimited: z.array(z.strictObject({ name: z.string(), limits: z.array(z.string()) })).optional(),
   /** An impact that the met goals hide, as a clause that fits after "but". */
   caveat: z.string().optional(),
@@ -79,11 +79,11 @@ export const systemSchema = z.strictObject({
   clusterShortage: z.string().optional(),
   /** The kinds of parts, in the order in which they are full. */
   parts: z.array(part),
-  /** The components behind the first budget, in a run beyond the limit that missed it. Older results lack them. */
+  /** The components behind the first budget, in a run beyond the limit that missed it. Absent without any. */
   bottlenecks: z.array(bottleneck).optional(),
   /** For each tested value, in the order of `tested.points`: the answered share of requests, and the peak utilisation of each part, faults included. */
   loads: z.array(z.strictObject({ answered: share, busy: z.array(share.nullable()) })),
-  /** The utilisations in a run at today's load, and at the proven load or else the highest that met all goals. Labs and older results lack them. */
+  /** The utilisations in a run at today's load, and at the proven load or else the highest that met all goals. Absent for labs. */
   components: z
     .strictObject({
       today: z.array(componentLoadSchema).optional(),
@@ -99,7 +99,7 @@ export const systemSchema = z.strictObject({
       load: positive,
       /** The new size of each part that grows. */
       to: z.array(z.strictObject({ part: z.number().int().nonnegative(), count: positive })),
-      /** The changed values, by place. Labs, plans and older results lack them. */
+      /** The changed values, by place. Absent for labs and plans. */
       items: z.array(orderItemSchema).optional(),
       /** The overrides, in the form of `--set`. */
       sets: z.array(z.string()),
@@ -107,7 +107,7 @@ export const systemSchema = z.strictObject({
       cost: share.nullable(),
       /** Whether a run met all goals; null without a run. */
       holds: z.boolean().nullable(),
-      /** Absent without a run, and in older results. */
+      /** Absent without a run. */
       values: budgetValuesSchema.optional(),
       components: z.array(componentLoadSchema).optional(),
     })

@@ -4,8 +4,6 @@ import { z } from "zod";
 export const tooCoarseSchema = z.strictObject({
   k: z.number(),
   decidingK: z.number(),
-  /** Only in older answers: the keys of components whose load needed the finer scale. */
-  busy: z.array(z.string()).optional(),
   /** The cause: a key, such as `services.web`, or a few words. */
   cause: z.string().optional(),
 });

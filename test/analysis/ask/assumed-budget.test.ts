@@ -17,9 +17,9 @@ test.each([
 ])(
   "An answer about a scenario with the goals [%s] tells whether it assumes one: %s",
   async (budgets, isAssumed) => {
-    const { told } = await asked("room", madeUpTrials({ text: shop(budgets), answered: () => ({}) }));
+    const { sentences } = await asked("room", madeUpTrials({ text: shop(budgets), answered: () => ({}) }));
     expect(
-      told.some((text) =>
+      sentences.some((text) =>
         /no budget for its requests.*“answered” was added: availability must be at least 99\.9 %/.test(text),
       ),
     ).toBe(isAssumed);

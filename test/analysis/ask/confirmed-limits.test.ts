@@ -22,7 +22,7 @@ async function madeUp(question: Parameters<typeof asked>[0], answered: MadeUp["a
     question,
     madeUpTrials({ text: SLOW, answered, ...(question === "room" && { seedCount: 20, events: 1000 }) }),
   );
-  return { ...answer, all: [answer.headline, ...answer.told] };
+  return { ...answer, all: [answer.headline, ...answer.sentences] };
 }
 
 const lastsMs = ({ faults: [fault] }: Scenario) => (fault?.off ? 0 : (fault?.for ?? 0));

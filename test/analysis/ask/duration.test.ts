@@ -70,10 +70,10 @@ test("Without a fault, the answer names the one to add.", async () => {
 });
 
 test("A goal on the whole run hides short standstills, so the answer names a key that judges the worst seconds.", async () => {
-  expect((await answer(3000)).told).toEqual([
+  expect((await answer(3000)).sentences).toEqual([
     expect.stringMatching(/--set budgets\.core\.slices\.each=10s$/),
   ]);
-  expect((await answer(1e9)).told).toEqual([]);
+  expect((await answer(1e9)).sentences).toEqual([]);
 });
 
 test("Where other faults miss a goal anyway, the answer says so, and judges the fault without them.", async () => {
@@ -85,9 +85,9 @@ test("Where other faults miss a goal anyway, the answer says so, and judges the 
       core: (loss !== undefined && loss.off !== true) || (lock?.for ?? 0) > 3000 ? 0.9 : 1,
     }),
   });
-  const { headline, told, tries } = await asked("duration", { trials, scenario });
+  const { headline, sentences, tries } = await asked("duration", { trials, scenario });
   expect(headline).toBe("Even without the locked table (db), budget “core” is missed.");
-  expect(told[0]).toMatch(
+  expect(sentences[0]).toMatch(
     /^Without the other faults, all budgets are met if a table of db is locked for up to (2\.[89]|3) s\. With a duration of 3\.[1-3] s, budget “core” is missed\.$/,
   );
   expect(tries.slice(1).every(({ set }) => set.includes("faults.loseServers.off=true"))).toBe(true);

@@ -25,13 +25,13 @@ test("If only some timeouts meet a goal, the answer has their range, and names t
       return { core: timeout >= 1900 && timeout <= 3500 ? 1 : 0.9, never: 0.5 + timeout / 1e6 };
     },
   });
-  const { told, settings } = await asked("settings", { trials, scenario });
+  const { sentences, settings } = await asked("settings", { trials, scenario });
   const [from, to] = [settings?.[0]?.from, settings?.[0]?.to].map((time) => Number.parseFloat(time ?? ""));
   expect(from).toBeGreaterThanOrEqual(1.9);
   expect(from).toBeLessThan(2.2);
   expect(to).toBeGreaterThan(3.1);
   expect(to).toBeLessThanOrEqual(3.5);
-  expect(told).toContain("No single setting was found that meets budget “never”.");
+  expect(sentences).toContain("No single setting was found that meets budget “never”.");
   expect(settings).toMatchObject([{ key: "partners.acquirer.timeout", now: "5s", isGood: false }]);
 });
 
@@ -40,9 +40,9 @@ test("Goals that no value meets are named before those that a range meets.", asy
     text: SHOP,
     answered: (scenario) => ({ core: timeoutOf(scenario) >= 1900 ? 1 : 0.9, never: 0.5 }),
   });
-  const { headline, told } = await asked("settings", { trials, scenario });
+  const { headline, sentences } = await asked("settings", { trials, scenario });
   expect(headline).toBe("No single setting was found that meets budget “never”.");
-  expect(told[0]).toMatch(
+  expect(sentences[0]).toMatch(
     /^partners\.acquirer\.timeout should be [\d.]+s or more \(now 5s\): other values may make things worse\.$/,
   );
 });
@@ -78,11 +78,11 @@ test("The guess with the smallest decisive error comes first.", async () => {
       return { core: isBusy ? 0.9 : 1, never: 0.5 };
     },
   });
-  const { headline, told, guesses } = await asked("guesses", { trials, scenario });
+  const { headline, sentences, guesses } = await asked("guesses", { trials, scenario });
   expect(headline).toMatch(
     /^Measure carriers\.mix\.wifi first: if it is 6[678]% instead of 60%, budget “core” is missed\.$/,
   );
-  expect(told[0]).toMatch(
+  expect(sentences[0]).toMatch(
     /^If partners\.acquirer\.timeout is 8\.\ds instead of 5s, budget “core” is missed\.$/,
   );
   expect(guesses?.turning.map(({ key }) => key)).toEqual(["carriers.mix.wifi", "partners.acquirer.timeout"]);
@@ -131,11 +131,11 @@ test("Guesses that would take too long are not tried, and the answer has their n
     answered: () => ({ core: 1, never: 1 }),
     eventsMax: 1e9,
   });
-  const { told, guesses } = await asked("guesses", { trials, scenario });
+  const { sentences, guesses } = await asked("guesses", { trials, scenario });
   const { all = 0, untried = 0 } = guesses ?? {};
   expect(untried).toBeGreaterThan(0);
   expect(untried).toBeLessThan(all);
-  expect(told.join(" ")).toContain(`Not tested, to save time: ${untried} more values.`);
+  expect(sentences.join(" ")).toContain(`Not tested, to save time: ${untried} more values.`);
 });
 
 test("More retries by users are never a better setting.", async () => {

@@ -152,9 +152,9 @@ test.each<[string, string, BudgetValue[], number]>([
   },
 );
 
-test("a weak point of an older survey, which has no values of budgets, shows its errors and names the budget", () => {
+test("a weak point without a value of its missed budget shows its errors and names the budget", () => {
   const missed = { ...base.missed, settled: ["up"] };
-  const rows = [{ ...weak("server/web/down"), budgets: undefined, lasting: undefined, missed }];
+  const rows = [{ ...weak("server/web/down"), budgets: [], lasting: undefined, missed }];
   expect(surveySummary({ ...healthy, rows }).matrix.rows[0]?.cells[0]).toMatchObject({
     text: "20 %",
     metric: { reason: expect.stringContaining("up") },

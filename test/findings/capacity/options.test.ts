@@ -20,8 +20,16 @@ const cells = (...verdicts: string[]) =>
 
 /** A plan for 150 requests a second, in which today's system has this verdict. */
 function planWith(verdict: string, more: object = {}): Order {
-  const choice = { sets: [], busy: 0.5, fullAtPerSecond: 777, needs: [] };
-  const item = { key: "services.web.servers", what: "servers of web", from: 2, to: 4, total: 2, cost: 80 };
+  const choice = { sets: [], busy: 0.5, fullAtPerSecond: 777, next: null, components: [], needs: [] };
+  const item = {
+    key: "services.web.servers",
+    what: "servers of web",
+    one: "server of web",
+    from: 2,
+    to: 4,
+    total: 2,
+    cost: 80,
+  };
   return orderSchema.parse({
     load: 1.5,
     growth: 1.5,
@@ -31,7 +39,7 @@ function planWith(verdict: string, more: object = {}): Order {
     bill: { unit: "EUR", total: 80 },
     reserve: 0.2,
     assumption: null,
-    failures: { count: 1, isRequired: false, unjudged: [], untested: [] },
+    failures: { count: 1, isRequired: false, tested: [], unjudged: [], untested: [], whyUntested: [] },
     choices: [
       {
         ...choice,
@@ -74,7 +82,9 @@ test.each([
 ])(
   "A reserve is only an offer if today's system is proven to be enough: %s",
   (_, verdict, limit, isRequired, letter, tone) => {
-    const order = planWith(verdict, { failures: { count: 1, isRequired, unjudged: [], untested: [] } });
+    const order = planWith(verdict, {
+      failures: { count: 1, isRequired, tested: [], unjudged: [], untested: [], whyUntested: [] },
+    });
     expect(shownPlan(order, limit)).toMatchObject({
       tone,
       options: { advised: { letter }, purchase: { letter: "B" } },
@@ -139,8 +149,17 @@ test("A plan does not hide that today's system passes only with a warning, or wi
 test("An option names the region of its servers, and a scaling minimum that costs nothing.", () => {
   const [today, larger] = planWith("missed").choices;
   const items = [
-    { key: "services.web.servers", what: "web", region: "east", from: 4, to: 6, total: 8, cost: 80 },
-    { key: "services.api.scaling.min", what: "minimum", from: 1, to: 3, total: 1, cost: 0 },
+    {
+      key: "services.web.servers",
+      what: "web",
+      one: "web",
+      region: "east",
+      from: 4,
+      to: 6,
+      total: 8,
+      cost: 80,
+    },
+    { key: "services.api.scaling.min", what: "minimum", one: "minimum", from: 1, to: 3, total: 1, cost: 0 },
   ];
   const { options } = shownPlan(planWith("missed", { choices: [today, { ...larger, items }] }));
   expect(options?.purchase?.changes).toEqual(["web: 4 → 6 in east", "minimum: 1 → 3"]);
@@ -182,7 +201,14 @@ test("Page and summary name every place of a purchase, and the budget that is mi
 });
 
 test("Without a plan, the purchase of an older result has its table and its price.", () => {
-  const size = { key: "services.web.servers", what: "servers of web", count: 3, isCounted: true, each: 50 };
+  const size = {
+    key: "services.web.servers",
+    what: "servers of web",
+    one: "server of web",
+    count: 3,
+    isCounted: true,
+    each: 50,
+  };
   const larger = { load: 1, to: [{ part: 0, count: 5 }], sets: [], cost: 100, holds: true };
   const system = { parts: [{ name: "web", full: null, size }], larger, bill: { unit: "EUR" }, command: "" };
   expect(capacityAnswer(searchWithLimit(0.7, {}, system))).toMatchObject({

@@ -14,7 +14,7 @@ const EXAMPLES = [
 ];
 
 /** Members that hold generated English. */
-const WORDING = ["text", "label", "title", "what", "effect", "headline", "told"];
+const WORDING = ["text", "label", "title", "what", "effect", "headline"];
 
 /** Members whose keys come from the scenario. */
 const MAPS = ["set", "seeds", "figures", "counts"];
@@ -54,7 +54,7 @@ test("No case forbids a wording, or a member or code that does not exist, becaus
 
 test.each([
   ["text", { causes: { facts: { none: [{ kind: "role" }, { text: "*minor*" }] } } }],
-  ["told", { answer: { told: { none: "*minor*" } } }],
+  ["headline", { answer: { headline: { none: "*minor*" } } }],
   ["key", { fixes: { none: { key: "*.servers" } } }],
   ["event", { timeline: { none: { event: "overloaded" } } }],
 ])("A pattern that forbids a faulty `%s` is found.", (member, pattern) => {

@@ -69,7 +69,12 @@ export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenari
 }
 
 /** The servers with which a service starts. They rise with the minimum of its scaling rule, and are no purchase of their own. */
-function startServerRows(key: string, words: SizeWords, today: Scenario, bought: Scenario): ItemRow[] {
+function startServerRows(
+  key: string,
+  words: Required<SizeWords>,
+  today: Scenario,
+  bought: Scenario,
+): ItemRow[] {
   const before = valueAt(today, key).value;
   const after = valueAt(bought, key).value;
   const rowIn = (place: string | undefined, to: number) => {

@@ -1,5 +1,5 @@
 /** The options of a plan besides the recommended one. */
-import { isDegraded, type Redesign } from "../../../result/capacity/order.ts";
+import { type FoundRedesign, isDegraded } from "../../../result/capacity/order.ts";
 import { awaitAll } from "../../../run/await-all.ts";
 import { FAILURE, PLANNED } from "./cases.ts";
 import { areEqual, covers, type Layout, TODAY } from "./layout.ts";
@@ -13,7 +13,7 @@ export async function searchOtherOptions(
   recommendation: Recommendation,
   hasRedesign: boolean,
   progress: PlanProgress,
-): Promise<{ tried: Purchase[]; redesign: Redesign | undefined }> {
+): Promise<{ tried: Purchase[]; redesign: FoundRedesign | undefined }> {
   const { chosen, unmet } = recommendation;
   const searchSurviving = async () => {
     const surviving = await progress.stage("survives", () => searchSurvivingOption(recommendation, progress));

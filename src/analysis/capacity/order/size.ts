@@ -25,7 +25,7 @@ export interface Size extends Required<SizeWords> {
   /** The key of the service or queue whose scaling rule it limits: "services.web". */
   readonly scales?: string;
   /** For the limit of a scaling rule: words for the servers with which the service starts, which rise with the minimum. */
-  readonly wordsAtStart?: SizeWords;
+  readonly wordsAtStart?: Required<SizeWords>;
   /** For a size that an action sets: the key of the size before it. */
   readonly follows?: string;
   /** For partitions: the key of the consumers, or the `scales` of their limits, with which they grow. */

@@ -72,13 +72,13 @@ test("Alerts fire when Prometheus would fire them: three answers checked by hand
 });
 
 test("A false alarm and an alert that the simulation cannot know are named", () => {
-  const { by, told, answer: alerts } = answer;
+  const { by, sentences, answer: alerts } = answer;
   // Each status is divided by itself, so the share is always 100 %.
   expect(by.Without?.verdict).toBe("falseAlarm");
   expect(by.Disk).toMatchObject({ verdict: "unknown", why: "reads node_filesystem_avail_bytes" });
   expect(by.Evening).toMatchObject({ verdict: "unknown", why: "depends on the date or the time of day" });
-  expect(told.join(" ")).toMatch(/false alarms.*Without.*Not judged: 1 of 17.*node_filesystem/);
-  expect(told.length).toBeLessThanOrEqual(10);
+  expect(sentences.join(" ")).toMatch(/false alarms.*Without.*Not judged: 1 of 17.*node_filesystem/);
+  expect(sentences.length).toBeLessThanOrEqual(10);
   expect(askedSchema.shape.alerts.parse(alerts)).toEqual(alerts);
 });
 
@@ -96,5 +96,5 @@ test("A team's own metrics, a service's threads and its own count of requests ar
 test("Near a threshold, the answer says that only some runs fire", () => {
   const near = Object.values(answer.by).filter(({ name }) => name.startsWith("Over"));
   expect(near.map(({ verdict }) => verdict)).toContain("edge");
-  expect(answer.told.join(" ")).toContain("These alerts fire in some runs only");
+  expect(answer.sentences.join(" ")).toContain("These alerts fire in some runs only");
 });

@@ -8,12 +8,11 @@ import { windowOf } from "../../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../../src/analysis/search/trials.ts";
 import type { AlertAnswer, AlertsAnswer } from "../../../../src/result/ask/alerts.ts";
-import type { AskResult } from "../../../../src/result/ask/asked.ts";
 import { seedsOf } from "../../../../src/result/seeds.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
-import { asked } from "../asked.ts";
+import { type Answer, asked } from "../asked.ts";
 
-interface Judged extends AskResult {
+interface Judged extends Answer {
   readonly answer: AlertsAnswer;
   readonly by: Readonly<Record<string, AlertAnswer>>;
 }

@@ -14,12 +14,12 @@ services:
 ${more}`;
 
 test("An alert in an overload is no false alarm, because the quiet day has a load that the system can answer", async () => {
-  const { by, told } = await judged(
+  const { by, sentences } = await judged(
     shopWith(60),
     rulesFor({ Errors: { expr: `${errorShare("1m")} > 0.2` } }),
   );
   expect(by.Errors?.verdict).toBe("fires");
-  expect(told.join(" ")).toContain("False alarms were tested at 25 % of the load");
+  expect(sentences.join(" ")).toContain("False alarms were tested at 25 % of the load");
 });
 
 test("A label of Istio selects the figures of the service that it names", async () => {
@@ -56,9 +56,9 @@ test("Alerts without a row are named, and a silent alert with how long the fault
   );
   const exprs = { ...early, Slow: `${errorShare("5m")} > 0.3` };
   const rules = Object.fromEntries(Object.entries(exprs).map(([name, expr]) => [name, { expr }]));
-  const { told } = await judged(shopWith(10, fault), rulesFor(rules));
-  expect(told).toContain("These alerts fire later: D and E.");
-  expect(told.join(" ")).toMatch(/never fire: Slow \(would fire if the fault lasted \d min/);
+  const { sentences } = await judged(shopWith(10, fault), rulesFor(rules));
+  expect(sentences).toContain("These alerts fire later: D and E.");
+  expect(sentences.join(" ")).toMatch(/never fire: Slow \(would fire if the fault lasted \d min/);
 });
 
 test("An alert that fires only at some moments of rare scrapes is on the edge", async () => {

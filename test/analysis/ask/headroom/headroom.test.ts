@@ -34,14 +34,14 @@ test("Headroom is measured with the faults and without.", async () => {
 });
 
 test("A budget that is missed at any load is named, and the limit is that of the others.", async () => {
-  const { room, tone, told } = await roomOf(CALM, (scenario, seed) => ({
+  const { room, tone, sentences } = await roomOf(CALM, (scenario, seed) => ({
     core: withLimit(0.91, scenario, seed),
     packets: 0.5,
   }));
   expect(room).toMatchObject({ as: { first: "core", never: ["packets"] }, without: null });
   expect(room?.as.factor).toBeCloseTo(0.91, 2);
   expect(tone).toBe("bad");
-  expect(told[0]).toMatch(/“core” is met at up to (89|90) %/);
+  expect(sentences[0]).toMatch(/“core” is met at up to (89|90) %/);
 });
 
 test("A limit at about the current load is a warning.", async () => {

@@ -79,7 +79,7 @@ async function answer(
 }
 
 test("The answer says from which length on a goal is missed, and from which the system recovers, in 42 runs.", async () => {
-  const { headline, told, tone, edge, runs, soFar } = await answer(SHOP + SLOW, {
+  const { headline, sentences, tone, edge, runs, soFar } = await answer(SHOP + SLOW, {
     recoversMs: () => 20_000,
     keptMs: 4000,
   });
@@ -94,7 +94,7 @@ test("The answer says from which length on a goal is missed, and from which the 
   expect(own?.never).toBeGreaterThan(20_000);
   expect(own?.never).toBeLessThan(26_000);
   expect(trouble?.isBack).toBe(true);
-  expect(told[1]).toMatch(
+  expect(sentences[1]).toMatch(
     /^All budgets are met if bank stays slow for up to \d(\.\d)? s\. With a duration of \d(\.\d)? s, budget “answered” is missed\.$/,
   );
   expect(headline).toMatch(
@@ -117,14 +117,14 @@ test("The answer is a warning if the system recovers from a fault of any duratio
 });
 
 test("If other seeds disagree with the search, the answer has durations on which they agree.", async () => {
-  const { headline, told, edge } = await answer(SHOP + SLOW, {
+  const { headline, sentences, edge } = await answer(SHOP + SLOW, {
     recoversMs: (seed) => [20_000, 10_000, 40_000][seed] ?? 0,
   });
   expect(edge?.trouble.isBack).toBeNull();
   expect(headline).toMatch(
     /^The system recovers if bank stays slow for \d(\.\d)? s, but not if that lasts 4\d s\./,
   );
-  expect(told[1]).toMatch(
+  expect(sentences[1]).toMatch(
     /^Within the run of 10 min, all budgets are met if bank stays slow for up to 8 min/,
   );
 });
@@ -166,7 +166,7 @@ test("A recovery from the longest trouble does not hide that the scenario's own 
 test("A higher load is called safe only if another seed recovers from it, too.", async () => {
   const recoversMs = (seed: number, { traffic }: Scenario) =>
     seed > 0 && (traffic.load ?? 1) > 1 ? 1000 : Number.POSITIVE_INFINITY;
-  const { told, edge } = await answer(SHOP + SLOW, { recoversMs });
-  expect(told.join(" ")).not.toContain("times the current load");
+  const { sentences, edge } = await answer(SHOP + SLOW, { recoversMs });
+  expect(sentences.join(" ")).not.toContain("times the current load");
   expect(edge?.safe).toEqual({ holds: null, fails: 2.25 });
 });

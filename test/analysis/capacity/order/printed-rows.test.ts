@@ -69,6 +69,8 @@ function planOf(layouts: Layouts, layout: Layout): [Order, Choice] {
     sets: [...layouts.overridesOf(own)],
     busy: 0.5,
     fullAtPerSecond: null,
+    next: null,
+    components: [],
     cells: [],
     needs: [],
   });
@@ -82,7 +84,7 @@ function planOf(layouts: Layouts, layout: Layout): [Order, Choice] {
     bill: { unit: "EUR", total: 1 },
     reserve: 0.2,
     assumption: null,
-    failures: { count: 0, isRequired: false, unjudged: [], untested: [] },
+    failures: { count: 0, isRequired: false, tested: [], unjudged: [], untested: [], whyUntested: [] },
     choices: [choiceOf(TODAY), option],
     recommended: 1,
     unmet: [],
@@ -165,17 +167,18 @@ test("The price of a logic server is that of all sets, because every set gets it
   expect(tableOf(order).lines).toMatchObject([{ price: "+8,400", values: [{ total: "+14 in all" }] }]);
 });
 
-test("A plan of an older version, whose rows have no counts, still has its table.", () => {
+test("A row with two amounts, but without an added amount, shows both amounts.", () => {
   const [order, option] = planOf(layoutsOf(SHOP), new Map());
   const item = {
     key: "carriers.downlink.bandwidth",
     what: "carrier bandwidth",
+    one: "carrier bandwidth",
     from: 8e9,
     to: 9e9,
     total: 8e9,
   };
-  const older = { ...option, items: [{ ...item, texts: ["8Gbps", "9Gbps"], cost: null }] };
-  const opened = orderSchema.parse({ ...order, choices: [order.choices[0], older] });
+  const bought = { ...option, items: [{ ...item, texts: ["8Gbps", "9Gbps"], cost: null }] };
+  const opened = orderSchema.parse({ ...order, choices: [order.choices[0], bought] });
   expect(tableOf(opened).lines).toMatchObject([{ values: [{ change: "8Gbps → 9Gbps" }] }]);
 });
 
