@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../result/derived/losses.ts";
 import { unansweredRequests } from "../result/derived/unanswered.ts";
+import { countsErrors } from "../result/figures/figure-groups.ts";
 import { scenarioList, textMember } from "../result/resolved.ts";
 import type { Result, Step } from "../result/result.ts";
 import { coreStepsOf, hasPackets, stepsOf, stepsOfBudget } from "../result/steps.ts";
@@ -61,7 +62,7 @@ function mostAffectedStep(result: Result): Step {
 function stepsUnanswered(result: Result): Step[] {
   const missed = (result.goals ?? []).filter(({ isKept }) => isKept === false).map(budgetIdOf);
   const found = scenarioList(result, "budgets")
-    .filter((budget) => missed.includes(textMember(budget, "id")) && budget.figure === "availability")
+    .filter((budget) => missed.includes(textMember(budget, "id")) && countsErrors(budget))
     .flatMap((budget) => stepsOfBudget(result, budget));
   return [...new Set(found)];
 }

@@ -3,6 +3,7 @@ import { hasLateCredits, hasLateWithoutGoal, lateQueues } from "../result/derive
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../result/derived/losses.ts";
 import { unansweredRequests } from "../result/derived/unanswered.ts";
+import { isOn } from "../result/figures/budget-figures.ts";
 import { rareNeeds } from "../result/parts/needs.ts";
 import { keysSentence, needsTold } from "../result/parts/needs-text.ts";
 import type { Goal, Result } from "../result/result.ts";
@@ -135,8 +136,8 @@ function hasCollapsed(result: Result): boolean {
 
 /** Errors are the impact if they miss a goal, if no goal excuses them, or if they are too many for any excuse. */
 function impactKindOf(result: Result, { lost: errors, share: errorRate }: Impact): ImpactKind | undefined {
-  const missesLatency = missedGoal(result, "latency") !== undefined;
-  const missedAvailability = missedGoal(result, "availability");
+  const missesLatency = missedGoal(result, (goal) => isOn(goal, "response time")) !== undefined;
+  const missedAvailability = missedGoal(result, isOnAvailability);
   const isMostlyDegraded =
     missedAvailability !== undefined && wereMostDegraded(result, missedAvailability, errorRate.value);
   const doErrorsMissGoal = missedAvailability !== undefined && !isMostlyDegraded;
@@ -148,7 +149,7 @@ function impactKindOf(result: Result, { lost: errors, share: errorRate }: Impact
 
   const hasLateMessages = lateQueues(result).length > 0 || hasLateCredits(result);
   const missesLateness =
-    hasLateMessages && LATENESS.some((metric) => missedGoal(result, metric) !== undefined);
+    hasLateMessages && missedGoal(result, (goal) => isOn(goal, "late messages")) !== undefined;
   return isMostlyDegraded || missesLatency || missesLateness ? "other" : undefined;
 }
 
@@ -156,8 +157,7 @@ function impactKindOf(result: Result, { lost: errors, share: errorRate }: Impact
 const wereMostDegraded = (result: Result, goal: Goal, errorRate: number): boolean =>
   budgetOf(result, goal)?.answers === "full" && 1 - (goal.value ?? 0) > 2 * errorRate;
 
-/** The metrics that limit late messages. */
-const LATENESS = ["lateCredits", "moneyRight", "lateRecords", "allRight"];
+const isOnAvailability = (goal: Goal): boolean => isOn(goal, "responses", "share");
 
 /** Judged by the scenario's goals. Errors count, too, if no goal covers them, or if they are too many for any goal to excuse. */
 function toneOf(result: Result, observed: Observed): Tone {
@@ -182,14 +182,14 @@ function toneOf(result: Result, observed: Observed): Tone {
 export const isWorse = (worst: WorstMinute | undefined, share: number): boolean =>
   worst !== undefined && worst.answered.value < 1 - share;
 
-/** The figure's missed goal that is furthest beyond its limit. */
-function missedGoal(result: Result, figure: string): Goal | undefined {
-  const missed = goalsOn(result, figure).filter(({ isKept }) => isKept === false);
+/** The missed goal of some metrics that is furthest beyond its limit. */
+function missedGoal(result: Result, isOfMetric: (goal: Goal) => boolean): Goal | undefined {
+  const missed = goalsOn(result, isOfMetric).filter(({ isKept }) => isKept === false);
   return greatest(missed, (goal) => usedOf(goal) ?? 0);
 }
 
-const hasAvailabilityGoal = (result: Result): boolean => goalsOn(result, "availability").length > 0;
+const hasAvailabilityGoal = (result: Result): boolean => goalsOn(result, isOnAvailability).length > 0;
 
 /** Leaves out budgets with a reversed limit, such as a maximum availability. They reproduce a failure, and promise nothing. */
-const goalsOn = (result: Result, figure: string): Goal[] =>
-  (result.goals ?? []).filter((goal) => goal.figure === figure && !hasReversedLimit(goal));
+const goalsOn = (result: Result, isOfMetric: (goal: Goal) => boolean): Goal[] =>
+  (result.goals ?? []).filter((goal) => isOfMetric(goal) && !hasReversedLimit(goal));

@@ -1,10 +1,10 @@
+import { isOn } from "../result/figures/budget-figures.ts";
 import { type JsonRecord, scenarioList } from "../result/resolved.ts";
 import type { Goal, Result } from "../result/result.ts";
 import { GROUPS, type Group, stepsOf } from "../result/steps.ts";
 
 /** Releases that left out requests without an end. */
 const EARLIER = /^0\.[0-6]\./;
-const FIGURES = ["availability", "failed"];
 /** Keys that limit a budget to some of the requests. */
 const PARTLY = ["when", "slices", "regions", "carriers"];
 
@@ -24,9 +24,9 @@ export function recounted(result: Result): Result {
 }
 
 const isWhole = (budget: JsonRecord): boolean =>
-  FIGURES.includes(String(budget.figure)) && PARTLY.every((key) => budget[key] === undefined);
+  isOn(budget, ["responses", "failures"], "share") && PARTLY.every((key) => budget[key] === undefined);
 
-function recountGoal(result: Result, goal: Goal, { figure, steps, answers }: JsonRecord): Goal {
+function recountGoal(result: Result, goal: Goal, { steps, answers }: JsonRecord): Goal {
   const named = stepsOf(result).filter((step) => Array.isArray(steps) && steps.includes(step));
   const group = typeof steps === "string" && steps in GROUPS ? GROUPS[steps as Group](result) : named;
   let offered = 0;
@@ -35,7 +35,7 @@ function recountGoal(result: Result, goal: Goal, { figure, steps, answers }: Jso
     const { offered: all, answered, failed, inFlight } = result.totals[step];
     const lost = Object.values(failed).reduce((sum, count) => sum + count, inFlight);
     offered += all;
-    part += figure === "failed" ? lost : answered.full + (answers === "full" ? 0 : answered.degraded);
+    part += isOn(goal, "failures") ? lost : answered.full + (answers === "full" ? 0 : answered.degraded);
   }
   if (offered === 0) return goal;
   const { max, min } = goal;

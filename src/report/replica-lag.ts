@@ -1,6 +1,7 @@
 import { greatest, groups, max, maxIndex, range } from "d3-array";
 import { isMemberOf } from "../result/component-id.ts";
 import { LAG_MIN_MS } from "../result/derived/lag-min.ts";
+import { isOn } from "../result/figures/budget-figures.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { constant, type SourcedNumber, sumAt } from "../result/text/message.ts";
@@ -20,7 +21,7 @@ export function replicaLagsOf(result: Result): ReplicaLag[] {
   const databaseOf = (part: string) =>
     Object.keys(result.databases ?? {}).find((name) => isMemberOf(part, name));
   // The budget `lag` counts replicas that are down, too, and the chart must show what missed it.
-  const isLagMissed = result.goals?.some((goal) => goal.isKept === false && goal.figure === "lag");
+  const isLagMissed = result.goals?.some((goal) => goal.isKept === false && isOn(goal, "replica lag"));
   const outages = new Map(isLagMissed ? [] : setReplicasOf(result).map((one) => [one.id, one.outages]));
   return groups(Object.keys(result.series.parts.replicas ?? {}), databaseOf).map(([database, parts]) => {
     const lags = parts.map((part) => servingLag(result, part, outages.get(part)));

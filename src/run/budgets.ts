@@ -1,7 +1,7 @@
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import { maxSeedDifference } from "../result/derived/significance.ts";
-import { budgetFigure } from "../result/figures/budget-figures.ts";
+import { figureHas } from "../result/figures/budget-figures.ts";
 import {
   asksForGood,
   beyondIn,
@@ -17,8 +17,7 @@ import { decisive, judgeable, type Shown, worstIn } from "../result/figures/wors
 import type { Goal, Result } from "../result/result.ts";
 import type { Budget } from "../scenario/scenario.ts";
 import { LogBinSum } from "../stats/log-bins.ts";
-import { observed } from "./observe/observe.ts";
-import { figuresOf } from "./observe/observed.ts";
+import { figuresOf, observed } from "./observe/observe.ts";
 
 const MINUTE_MS = 60_000;
 const WRITTEN_SHARE_MAX = 0.999999;
@@ -192,8 +191,7 @@ const isWide = ([low, high]: readonly [number, number]): boolean => high > 1.25 
 /** The figure minute by minute if it covers at least two minutes; otherwise unchanged. */
 function byMinute(budget: Budget, figure: Figure, world: WorldSnapshot, result: Result): Figure {
   const isWhole = figure.sliceMs === figure.toMs - figure.fromMs;
-  if (!isWhole || figure.sliceMs < 2 * MINUTE_MS || budgetFigure(budget.figure)?.byMinute !== true)
-    return figure;
+  if (!isWhole || figure.sliceMs < 2 * MINUTE_MS || !figureHas(budget, "period", "minute")) return figure;
   const sliced = { ...budget, slices: { each: MINUTE_MS, bad: 0 } } as Budget;
   const run = { world, result };
   return figuresOf(sliced, observed(sliced, run, figure), run).find(({ id }) => id === figure.id) ?? figure;

@@ -1,7 +1,7 @@
 import type { WorldOptions } from "../model/world.ts";
+import { figureHas } from "../result/figures/budget-figures.ts";
 import { asksForGood, type Figure } from "../result/figures/figure.ts";
 import type { Goal, Result } from "../result/result.ts";
-import { countsRequests } from "../scenario/budgets/counts-requests.ts";
 import { withoutPartsGivenUp } from "../scenario/rungs.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
 import { bearsOn, untestedIn, untestedText } from "../scenario/tested/untested.ts";
@@ -120,7 +120,7 @@ function firstDoubt(
   reservations: Reservations,
   run: ObservedRun,
 ): Doubt | undefined {
-  const isOnRequests = "step" in budget || countsRequests(budget);
+  const isOnRequests = figureHas(budget, "about", "requests");
   const overload = isOnRequests ? reservations.overloadOfRequests : reservations.overload;
   if (overload !== undefined) return overload;
 

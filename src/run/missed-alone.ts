@@ -1,6 +1,7 @@
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import { maxSeedDifference } from "../result/derived/significance.ts";
 import type { Figure, Observation } from "../result/figures/figure.ts";
+import { countsErrors } from "../result/figures/figure-groups.ts";
 import type { Result } from "../result/result.ts";
 import type { Budget } from "../scenario/scenario.ts";
 import { comparedValue, isKeptWell } from "./budgets.ts";
@@ -16,9 +17,7 @@ export function missedAlone(
   world: WorldSnapshot,
   result: Result,
 ): Figure["alone"] {
-  const isShare =
-    budget.figure === "availability" || budget.figure === "refused" || budget.figure === "failed";
-  if (!isShare || budget.judge !== "together" || !isKeptWell(budget, figure)) return undefined;
+  if (!countsErrors(budget) || budget.judge !== "together" || !isKeptWell(budget, figure)) return undefined;
   const kinds = observeBudget({ ...budget, judge: "eachStep" }, world, result);
   if (kinds.length < 2) return undefined;
   const missed = kinds.flatMap((kind) => {

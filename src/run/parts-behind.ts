@@ -1,4 +1,4 @@
-import { countsRequests } from "../scenario/budgets/counts-requests.ts";
+import { countedSteps } from "../result/figures/target.ts";
 import { callsOf, operationsOf } from "../scenario/flow/operations.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
 import { asksSet, listsOf, partsMet, serviceOf } from "../scenario/services/work.ts";
@@ -9,7 +9,7 @@ export const SETS = "sets";
 /** The services, partners and sets on which a budget's requests may have to wait: all that they call, directly or through others. */
 export function partsBehind(budget: Budget, scenario: Scenario): "all" | ReadonlySet<string> {
   const { requests = {}, services = {}, access } = scenario;
-  const steps = "step" in budget ? [budget.step] : countsRequests(budget) ? budget.steps : "all";
+  const steps = countedSteps(budget) ?? "all";
   // Blocking workers are shared by all requests.
   if (typeof steps === "string" || access.blocking) return "all";
   const met = partsCalledBy(steps, scenario);

@@ -1,7 +1,6 @@
 import type { Figure } from "../result/figures/figure.ts";
+import { countedSteps, limitedQueue } from "../result/figures/target.ts";
 import type { Span } from "../result/span.ts";
-import { countsRequests } from "../scenario/budgets/counts-requests.ts";
-import { limitedQueue } from "../scenario/budgets/limited-queue.ts";
 import { queueName, reachOfSteps } from "../scenario/failures/reach.ts";
 import { isWithin } from "../scenario/names.ts";
 import { isBuiltIn, type QueueSpec, queuesByName } from "../scenario/parts/queues.ts";
@@ -19,7 +18,7 @@ export interface QueueBehind {
 
 /** The numbers of the request types that a budget covers; none for other budgets. */
 export const stepsBehind = (budget: Budget, { world }: ObservedRun): number[] =>
-  stepNumbers("step" in budget ? [budget.step] : countsRequests(budget) ? budget.steps : [], world);
+  stepNumbers(countedSteps(budget) ?? [], world);
 
 export function queuesBehind(budget: Budget, run: ObservedRun): QueueBehind[] {
   const { scenario } = run.world.params;

@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { compileDistribution } from "../kernel/compile-distribution.ts";
 import { power } from "../kernel/power.ts";
 import { memberId } from "../result/component-id.ts";
+import { figureHas } from "../result/figures/budget-figures.ts";
 import { oncePer } from "../result/once-per.ts";
 import { operationsOf } from "./flow/operations.ts";
 import { meanMs, quantileMs, timesNeeded, type WorkTimes } from "./flow/times.ts";
@@ -102,20 +103,14 @@ export function drainMs(scenario: Scenario): number {
 function allowedAges({ budgets, queues }: Scenario): number[] {
   return [
     ...Array.from(queuesByName(queues).values(), ({ allowedLag = 0 }) => allowedLag),
-    ...budgets.flatMap((budget) => (AGES.includes(budget.figure) ? (budget.max ?? []) : [])),
+    ...budgets.flatMap((budget) =>
+      figureHas(budget, "about", "messages") && figureHas(budget, "unit", "ms") ? (budget.max ?? []) : [],
+    ),
   ];
 }
 
 /** A run does not wait longer than a day for messages, or for users whose pauses keep doubling. */
 const LONGEST_AGE_MS = 86_400_000;
-/** Figures that are ages of messages. */
-const AGES: readonly Scenario["budgets"][number]["figure"][] = [
-  "queueAge",
-  "bookLag",
-  "allRight",
-  "moneyRight",
-];
-
 /** Whether some answers to a request take long even without queueing. */
 export function isSlow(scenario: Scenario, step: string): boolean {
   const request = scenario.requests?.[step];

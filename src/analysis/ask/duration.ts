@@ -1,6 +1,8 @@
 import { type AnswerFinding, blockedIn } from "../../findings/run/answer-text.ts";
 import { blockedThreadsText } from "../../findings/run/blocked-threads.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import { faultTarget, faultText } from "../../scenario/parts/faults.ts";
@@ -179,7 +181,7 @@ function wholeRunBudgetFindings(
   { budgets, run }: Scenario,
 ): AnswerFinding[] {
   const coversWholeRun = (budget: Readonly<Record<string, unknown>>) =>
-    (budget.figure === "latency" || budget.figure === "availability") &&
+    (countsErrors(budget) || isOn(budget, "response time")) &&
     budget.when === undefined &&
     budget.slices === undefined;
   const goal = missedBudgets.find((id) =>

@@ -1,5 +1,6 @@
 import { budgetOf, stepsOfGoal } from "../../findings/first-screen/budget-words.ts";
 import { callEnds } from "../../result/component-id.ts";
+import { timedQueue } from "../../result/figures/target.ts";
 import { hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { ResourceId } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
@@ -15,7 +16,7 @@ export function pathOfGoal(
   id: string,
 ): (resource: ResourceId) => boolean {
   const goal = result.goals?.find((one) => one.id === id);
-  const queue = goal && budgetOf(result, goal)?.queue;
+  const queue = goal && timedQueue(budgetOf(result, goal));
   const steps = goal ? stepsOfGoal(result, goal) : [];
   const isOfQueue = typeof queue === "string";
   if (!isOfQueue && steps.length === 0) return () => true;

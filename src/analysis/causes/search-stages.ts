@@ -1,4 +1,5 @@
 import { REPORTED_MIN, windowsWithLosses } from "../../result/derived/loss-windows.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
@@ -101,7 +102,7 @@ async function isImpactLeft(search: CauseSearch, goals: readonly string[], k: nu
     Math.max(REPORTED_MIN * k, OTHER_CAUSE_SHARE[impact] * unchanged.affectedCount(impact, requestType));
   if (isMostlyLate && isMuchLeft("late")) return true;
   const stillMissed = missedGoals.filter((goal) => withoutAll.stateOf(goal) === "missed");
-  if (stillMissed.some((goal) => !withoutAll.isOf("availability", goal))) return true;
+  if (stillMissed.some((goal) => !countsErrors(withoutAll.budgetOf(goal)))) return true;
   if (stillMissed.length === 0) return false;
 
   // A few errors are enough to miss a goal on availability. They point to another cause only if they are many, or if no trigger has been tried:

@@ -2,8 +2,9 @@
  * A pass of a whole check must also hold in two variants of its scenario: in longer runs if the runs end saturated, and with the usual other value
  * of each key that it assumes. This file decides what to simulate, and what follows. `whole-check/confirm-passes.ts` makes the runs.
  */
+
 import { mean } from "d3-array";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
 import type { Caveat, Replication } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
 import { mergedAssumptions, type WithAssumptions } from "../../result/schema/verdict-assumption.ts";
@@ -33,9 +34,9 @@ export const replacedCaveat = (runs: readonly Replication[]): Caveat["kind"] | u
   runs.some(({ endsSaturated }) => endsSaturated) ? "saturated" : undefined;
 
 /** Counts above 0 and amounts add up in any system, and a peak of utilisation only rises by chance. So their limits say nothing about a longer run. */
-export function appliesToLongerRuns({ figure, max }: Budget): boolean {
-  const unit = budgetFigure(figure)?.unit;
-  return unit === "count" ? max === 0 : unit !== "fen" && figure !== "utilisation";
+export function appliesToLongerRuns(budget: Budget): boolean {
+  if (figureHas(budget, "shape", "total")) return budget.max === 0 && !isOn(budget, "money");
+  return !isOn(budget, "load");
 }
 
 /** If the share of answered requests falls by less, a lower goodput comes from less traffic. */

@@ -17,7 +17,7 @@
 
 import { sum } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
-import { isDeadline } from "../../result/figures/budget-figures.ts";
+import { figureHas } from "../../result/figures/budget-figures.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { shareOfLimit } from "../../result/figures/near-limit.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
@@ -55,7 +55,7 @@ export const mayHideCollapse = (run: Replication): boolean =>
  */
 export function needsAllSeeds(runs: readonly Replication[], pass: Verdict): boolean {
   const isCloseDeadline =
-    isDeadline(budgetFigures(runs, pass.id)[0]?.figure) &&
+    figureHas(budgetFigures(runs, pass.id)[0], "isDeadline", true) &&
     shareOfLimit(pass.estimate ?? 0, pass) > CLOSE_DEADLINE;
   const dependsOnEachRun = pass.max === 0 || isCloseDeadline;
   return runs.some((run) => mayHideCollapse(run) || (dependsOnEachRun && run.events < SHORT_EVENTS));

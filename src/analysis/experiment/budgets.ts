@@ -1,5 +1,7 @@
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { BUDGET_FIGURES, budgetFigure } from "../../result/figures/budget-figures.ts";
+import { BUDGET_FIGURES } from "../../result/figures/budget-figures.ts";
+import { judgesAnswers } from "../../result/figures/figure-groups.ts";
+import { timedQueue } from "../../result/figures/target.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { whyNoQuantile } from "../../scenario/budgets/unknown-spread.ts";
 import { byKind } from "../../scenario/by-kind.ts";
@@ -19,9 +21,7 @@ function isGood({ figure, severity, max, min }: Budget): boolean {
 /** Keeps only good budgets, as goals. If none of them covers requests, nearly all requests must be answered. */
 export function withGoals(scenario: Scenario): Scenario {
   const good = judgedBudgets(scenario).filter(isGood);
-  const isForRequests = good.some(
-    ({ figure, severity }) => severity === "error" && budgetFigure(figure)?.tells !== undefined,
-  );
+  const isForRequests = good.some((budget) => budget.severity === "error" && judgesAnswers(budget));
   if (isForRequests) return { ...scenario, budgets: good };
   const others = good.filter((budget) => !USUAL_GOALS.some(({ id }) => id === budget.id));
   return { ...scenario, budgets: [...others, ...USUAL_GOALS] };
@@ -58,7 +58,7 @@ export function goalsForQueues(scenario: Scenario, keys: readonly string[]): Bud
     [...queuesByName(scenario.queues)].flatMap(([queue, { allowedLag }]) =>
       allowedLag !== undefined &&
       keys.some((key) => key.startsWith(`queues.${queue}.`)) &&
-      !required.some((budget) => "queue" in budget && budget.queue === queue)
+      !required.some((budget) => timedQueue(budget) === queue)
         ? { id: `${queue}-in-time`, figure: "queueAge", queue, max: duration.print(allowedLag) }
         : [],
     ),

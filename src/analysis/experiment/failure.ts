@@ -1,3 +1,4 @@
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
 import { flowText } from "../../scenario/edit/flow-text.ts";
@@ -125,10 +126,10 @@ const tooLargeText = (k: number): string =>
 
 /** The lag of a replica that the experiment itself breaks would only measure the length of the failure. */
 function withoutBrokenReplicas(budgets: Budget[], scenario: Scenario): Budget[] {
-  if (!budgets.some(({ figure }) => figure === "lag")) return budgets;
+  if (!budgets.some((budget) => isOn(budget, "replica lag"))) return budgets;
   const brokenReplicas = replicasHitBy(scenario.faults, scenario);
   return budgets.map((budget) => {
-    if (budget.figure !== "lag") return budget;
+    if (!isOn(budget, "replica lag")) return budget;
     const coveredReplicas = brokenReplicas
       .filter(({ of }) => (budget.of ?? of) === of)
       .map(({ name }) => name);

@@ -1,5 +1,7 @@
 /** The experiments in which a component stays broken: their goals, starts and lengths. */
+
 import { NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
 import { samplesForQuantile } from "../../result/figures/figure.ts";
 import type { Span } from "../../result/span.ts";
 import { budgetSpan, isMisfit } from "../../scenario/budgets/budget-span.ts";
@@ -27,8 +29,7 @@ const SAMPLES_SHARE = 0.3;
 const SAMPLES_MIN = 20;
 
 /** Figures of a whole run that the first seconds of a failure would spoil. They are missed only while their queue grows or stands still. */
-export const isByTrend = ({ figure }: Budget): boolean =>
-  ["lateRecords", "lateCredits", "bookLag"].includes(figure);
+export const isByTrend = (budget: Budget): boolean => figureHas(budget, "inGate", "trend");
 
 /** A goal as one run judges it. */
 export interface LastingGoal {
@@ -188,10 +189,10 @@ function periodOf(goal: Budget, scenario: Scenario): Span | undefined {
 
 /** A run reports a growing queue only for a budget that it meets. So a budget on a share of late records is measured with a limit of 100 %. */
 const withTrend = (goal: Budget): Budget =>
-  isByTrend(goal) && goal.figure !== "bookLag" ? { ...goal, max: 1 } : goal;
+  isByTrend(goal) && figureHas(goal, "shape", "share") ? { ...goal, max: 1 } : goal;
 
 function withFewerSamples(goal: Budget): Budget {
-  if (goal.figure !== "latency" || goal.samples !== undefined) return goal;
+  if (!isOn(goal, "response time", "quantile") || goal.samples !== undefined) return goal;
   const usual = samplesForQuantile(goal.quantile);
   return { ...goal, samples: Math.min(usual, Math.max(SAMPLES_MIN, Math.ceil(SAMPLES_SHARE * usual))) };
 }

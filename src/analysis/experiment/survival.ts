@@ -2,12 +2,12 @@
 
 import { greatest, max, mean } from "d3-array";
 import { type BudgetValue, GOAL_STATES, NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import { limitedQueue } from "../../result/figures/target.ts";
 import { allDigitsText, durationText } from "../../result/number-text.ts";
 import { stuckQueues } from "../../result/parts/stuck-queues.ts";
 import { consumerRows } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
 import { FAILURE_MS } from "../../scenario/windows.ts";

@@ -1,6 +1,6 @@
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { GoalsByWindow } from "../../result/ask/failures.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { figureHas, traitsOf } from "../../result/figures/budget-figures.ts";
 import type { Goal, Step } from "../../result/result.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import type { Span } from "../../result/span.ts";
@@ -13,23 +13,17 @@ import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { withGoals } from "./budgets.ts";
 import { type Timing, windowsOf } from "./timing.ts";
 
-/** Figures of a whole run that do not depend on its length, and the window for which each counts. */
-const OF_WHOLE_RUN: Readonly<Partial<Record<Budget["figure"], keyof GoalsByWindow>>> = {
-  ledgerError: "data",
-  wrongRecords: "data",
-  lostWrites: "data",
-  rpo: "data",
-  rto: "settled",
-};
-
-const windowOfWholeRun = (budget: Budget) =>
-  countsAllLostWrites(budget) ? "data" : OF_WHOLE_RUN[budget.figure];
+/** The window for which a figure of a whole run counts; undefined if it depends on the run's length. */
+function windowOfWholeRun(budget: Budget): keyof GoalsByWindow | undefined {
+  const inGate = countsAllLostWrites(budget) ? "data" : traitsOf(budget)?.inGate;
+  return inGate === "data" || inGate === "settled" ? inGate : undefined;
+}
 
 /** Whether a budget can be judged in a window of the run. */
-export const isTimed = ({ figure }: Budget): boolean => budgetFigure(figure)?.byMinute === true;
+export const isTimed = (budget: Budget): boolean => figureHas(budget, "inGate", "windows");
 
 /** Whether a healthy system misses a budget in a window with too few requests. Only windows in which the baseline meets it can judge it. */
-export const dependsOnTraffic = ({ figure }: Pick<Goal, "figure">): boolean => figure === "goodput";
+export const dependsOnTraffic = (goal: Pick<Goal, "figure">): boolean => figureHas(goal, "shape", "rate");
 
 /** The reason why such budgets have no verdict, before their names. */
 export const TOO_QUIET =

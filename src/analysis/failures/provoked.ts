@@ -2,8 +2,11 @@
  * Some budgets say nothing until something fails: those on lost writes, on outages of databases, and on the blast radius. A failure *provokes*
  * such a budget if it puts it to the test.
  */
+
 import { greatest, max, sum } from "d3-array";
 import type { FailureRow } from "../../result/ask/failures.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { OF_FAILOVER } from "../../result/figures/figure-groups.ts";
 import type { Result } from "../../result/result.ts";
 import { exposedDatabases, SET_STORAGE } from "../../result/schema/exposure.ts";
 import {
@@ -86,8 +89,8 @@ function readingOf(
   const { value = null, isKept = null } = goals.find(({ id }) => id === budget.id) ?? {};
   if (value === null || !budget.id.startsWith(idPrefix)) return undefined;
   const reading = { id: budget.id.slice(idPrefix.length), value, isKept };
-  if (budget.figure === "blastRadius") return reading;
-  if (budget.figure !== "rto" && budget.figure !== "rpo" && budget.figure !== "lostWrites") return undefined;
+  if (isOn(budget, "affected parts")) return reading;
+  if (!isOn(budget, OF_FAILOVER)) return undefined;
   if (databases?.[budget.of]?.failovers) return reading;
 
   const sets = setsCoveredBy(budget, scenario).flatMap((set) => setDatabases?.[set] ?? []);
@@ -96,7 +99,7 @@ function readingOf(
   if (!hasOutage) return undefined;
   const repairMs = max(activeFaults(scenario), (fault) => periodOfFault(fault).toMs) ?? 0;
   const hasRecovered = sets.length > 0 && (failedUntilMs ?? 0) < repairMs;
-  if (budget.figure !== "rto" || hasRecovered) return reading;
+  if (!isOn(budget, "write outage") || hasRecovered) return reading;
   // Only the experiment's repair has ended the outage, so the real outage may be longer: a miss stands, but a pass becomes undecided.
   return { ...reading, isKept: isKept === false ? false : null, isUntilRepair: true };
 }

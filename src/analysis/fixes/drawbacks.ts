@@ -1,6 +1,8 @@
 import { sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
+import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import type { Drawback, TriedChange } from "../../result/schema/trials.ts";
 import { halvesImpact } from "../search/halved-impact.ts";
 import { brokenGoals, reducedImpacts, type TrialOutcome } from "../search/outcome.ts";
@@ -71,12 +73,13 @@ function addsLongWaits(before: TrialOutcome, after: TrialOutcome): boolean {
   return added > Math.max(REPORTED_MIN * before.trial.k, share * avoidedErrors(before, after));
 }
 
-/** Whether a change meets a missed goal on availability, and misses none on the age of messages. */
+/** Whether a change meets a missed goal on availability, and misses none on late messages. */
 function endsOutage(before: TrialOutcome, after: TrialOutcome): boolean {
-  if (after.goalsThatAre("missed").some((goal) => after.isOf("queueAge", goal))) return false;
+  if (after.goalsThatAre("missed").some((goal) => figureHas(after.budgetOf(goal), "about", "messages")))
+    return false;
   return before
     .goalsThatAre("missed")
-    .some((goal) => before.isOf("availability", goal) && after.stateOf(goal) === "kept");
+    .some((goal) => countsErrors(before.budgetOf(goal)) && after.stateOf(goal) === "kept");
 }
 
 /** Whether a change loses more acknowledged writes. Where none were lost, a single one counts. */
@@ -108,8 +111,8 @@ function isMetByOutage(before: TrialOutcome, after: TrialOutcome, goal: string):
   const errorsBefore = before.affectedCount("unanswered");
   const avoided = avoidedErrors(before, after);
   if (2 * avoided <= errorsBefore) return false;
-  if (before.isOf("latency", goal)) return 2 * errorsBefore > before.affectedCount("asked");
-  if (!before.isOf("queueAge", goal) && !before.isOf("lateRecords", goal)) return false;
+  if (isOn(before.budgetOf(goal), "response time")) return 2 * errorsBefore > before.affectedCount("asked");
+  if (!figureHas(before.budgetOf(goal), "about", "messages")) return false;
   const addedMessages = (after.peopleBySeed[0]?.messages ?? 0) - (before.peopleBySeed[0]?.messages ?? 0);
   const addedLate = after.affectedCount("late") - before.affectedCount("late");
   return addedMessages >= REPORTED_MIN * before.trial.k && addedLate < avoided;
@@ -119,7 +122,7 @@ function isMetByOutage(before: TrialOutcome, after: TrialOutcome, goal: string):
 function isMetByLosses(before: TrialOutcome, after: TrialOutcome, goal: string): boolean {
   const lostBefore = before.totalOf("missing");
   const savesMost = lostBefore >= REPORTED_MIN * before.trial.k && 2 * after.totalOf("missing") < lostBefore;
-  return savesMost && before.isOf("queueAge", goal);
+  return savesMost && isOn(before.budgetOf(goal), "message age", "peak");
 }
 
 /** Whether a change has any drawback. */

@@ -3,6 +3,8 @@ import { compareFix } from "../../findings/run/comparison.ts";
 import { TENTH } from "../../findings/run/count-text.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import type { KindOfChange } from "../../result/schema/trials.ts";
@@ -101,14 +103,14 @@ export class FixList {
 
   /** Whether a missed goal on availability has no fix so far. */
   get isOutageLeft(): boolean {
-    return this.left.some((goal) => this.own.isOf("availability", goal));
+    return this.left.some((goal) => countsErrors(this.own.budgetOf(goal)));
   }
 
   /** Whether fewer errors are worth reporting by themselves. They are not if errors are rare, and only latency or utilisation is missed. */
   get isAboutLosses(): boolean {
     const { own: unchanged, missed } = this;
     if (hasManyErrors(unchanged) || missed.length === 0) return true;
-    return missed.some((goal) => !unchanged.isOf("latency", goal) && !unchanged.isOf("utilisation", goal));
+    return missed.some((goal) => !isOn(unchanged.budgetOf(goal), ["response time", "load"]));
   }
 
   /** The aims that a run reaches. @param unchanged the run without changes, at the same scale */
@@ -117,7 +119,7 @@ export class FixList {
     // Halving the slow responses counts as halving the impact. But the errors of an outage then still need a fix.
     const leavesOutage =
       leavesMostErrors(unchanged, outcome) &&
-      this.missed.some((goal) => unchanged.isOf("availability", goal) && outcome.stateOf(goal) !== "kept");
+      this.missed.some((goal) => countsErrors(unchanged.budgetOf(goal)) && outcome.stateOf(goal) !== "kept");
     return this.aims.filter((aim) => isMet(outcome, aim) && !(aim === MOST_ANSWERED_GOAL && leavesOutage));
   }
 
@@ -154,7 +156,7 @@ function onlySeemsToHelp(
   changed: TrialOutcome,
   metGoals: readonly string[],
 ): boolean {
-  if (metGoals.some((goal) => !unchanged.isOf("latency", goal))) return false;
+  if (metGoals.some((goal) => !isOn(unchanged.budgetOf(goal), "response time"))) return false;
   const errors = changed.affectedCount("unanswered");
   const addedErrors = errors - unchanged.affectedCount("unanswered");
   const clearCount = REPORTED_MIN * unchanged.trial.k;
@@ -162,7 +164,7 @@ function onlySeemsToHelp(
   // In an outage, a change that meets only goals on latency, or none, may not add errors.
   const isOutage =
     hasManyErrors(unchanged) ||
-    unchanged.goalsThatAre("missed").some((goal) => unchanged.isOf("availability", goal));
+    unchanged.goalsThatAre("missed").some((goal) => countsErrors(unchanged.budgetOf(goal)));
   if (isOutage && addedErrors >= clearCount) return true;
 
   if (metGoals.length > 0) {

@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Drawback } from "../../result/schema/trials.ts";
@@ -76,7 +77,7 @@ function isWorse(after: TrialOutcome, before?: TrialOutcome): boolean {
   };
   // A short run has too few losses for a clear difference, even if they use up a goal.
   const isEndangered = (goal: string) =>
-    after.isOf("availability", goal) &&
+    countsErrors(after.budgetOf(goal)) &&
     (before?.affectedCount("unanswered") ?? 0) === 0 &&
     after.affectedCount("unanswered") >= FEW_MIN * after.trial.k;
   return (

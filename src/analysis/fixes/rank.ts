@@ -1,8 +1,10 @@
 /** Decides which fixes are shown, and in which order. It needs no further run. */
+
 import { sort, sum } from "d3-array";
 import { isWithin } from "../../findings/causes/tried.ts";
 import { errorsIn } from "../../result/derived/evidence.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
+import { figureHas } from "../../result/figures/budget-figures.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
 import { outageEffectsOf } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
@@ -125,8 +127,8 @@ function meritOf({ own: unchanged, missed }: FixList, fix: Found, isNearlyEnough
   const worth = metCount - noLongerMet.length - nowMissed.length;
   const drawbacks = Number(fix.hasDrawback === true) + Number(onlyShiftsErrors(unchanged, fix));
   if (worth > 0) return { worth, drawbacks, errors: 0, late: 0 };
-  const missesQueueAge = missed.some((goal) => unchanged.isOf("queueAge", goal));
-  const late = missesQueueAge ? outcome.affectedCount("late") : 0;
+  const missesLateness = missed.some((goal) => figureHas(unchanged.budgetOf(goal), "about", "messages"));
+  const late = missesLateness ? outcome.affectedCount("late") : 0;
   return { worth, drawbacks, errors: outcome.affectedCount("unanswered"), late };
 }
 

@@ -1,4 +1,5 @@
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import { figureHas } from "../../result/figures/budget-figures.ts";
 import type { TrialOutcome } from "./outcome.ts";
 
 /** Placeholder goal for runs without a missed goal, or without a fix for one: to answer most of the unanswered requests, or to have most late messages in time. */
@@ -50,7 +51,7 @@ export function halvesImpact(before: TrialOutcome, after: TrialOutcome): boolean
   if (impactKind === "late" && isHalved(before.totalOf("missing"), after.totalOf("missing"))) return true;
   if (impactKind === undefined && isHalved(before.totalOf("twice"), after.totalOf("twice"))) return true;
   const countOf = (outcome: TrialOutcome, goal: string) =>
-    outcome.isOf("queueAge", goal)
+    figureHas(outcome.budgetOf(goal), "about", "messages")
       ? outcome.affectedCount("late")
       : (outcome.peopleBySeed[0]?.tooSlow?.[goal] ?? 0);
   return (

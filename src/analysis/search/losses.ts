@@ -1,3 +1,4 @@
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { LossLimit } from "../../run/run-options.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -17,7 +18,7 @@ const MARGIN = 1.5;
 export function lossLimitsOf(scenario: Scenario, before: TrialOutcome): LossLimit[] {
   const allSteps = reportedSteps(scenario);
   return scenario.budgets.flatMap((budget) => {
-    if (budget.figure !== "availability" || budget.min === undefined || budget.severity !== "error")
+    if (!isOn(budget, "responses", "share") || budget.min === undefined || budget.severity !== "error")
       return [];
     const { id, min, steps: of, when, slices, regions, carriers, judge, answers } = budget;
     const isPartial =

@@ -5,6 +5,7 @@ import { goalsText } from "../../findings/run/verdict-text.ts";
 import { evidenceOf, noEvidence } from "../../result/derived/evidence.ts";
 import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { losesMessages, peopleOf } from "../../result/derived/people-of.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Caveat, Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Result } from "../../result/result.ts";
@@ -88,9 +89,10 @@ export class TrialOutcome {
     return readings === undefined ? "kept" : stateOf(readings);
   }
 
-  isOf(figure: Budget["figure"], id: string): boolean {
+  /** The budget of a goal; undefined for an aim that is no budget. */
+  budgetOf(id: string): Budget | undefined {
     const { budgets = [] } = this.scenario as Partial<Scenario>;
-    return budgets.some((budget) => budget.id === budgetIdOf({ id }) && budget.figure === figure);
+    return budgets.find((budget) => budget.id === budgetIdOf({ id }));
   }
 
   isOnlyWarning(id: string): boolean {
@@ -103,7 +105,8 @@ export class TrialOutcome {
   get allowsLongWaits(): boolean {
     const { budgets = [] } = this.scenario as Partial<Scenario>;
     return budgets.some(
-      ({ id, figure, max = 0 }) => figure === "latency" && max > LONG_MS && this.stateOf(id) === "kept",
+      (budget) =>
+        isOn(budget, "response time") && (budget.max ?? 0) > LONG_MS && this.stateOf(budget.id) === "kept",
     );
   }
 
@@ -173,7 +176,8 @@ export class TrialOutcome {
     const budget = budgets.find((one) => one.id === id);
     const { samplesMin = 0 } = this.replications[0]?.budgets.find((figure) => figure.id === id) ?? {};
     return (
-      budget?.figure === "latency" && this.affectedCount("asked", budget.step) / this.trial.k < samplesMin
+      isOn(budget, "response time", "quantile") &&
+      this.affectedCount("asked", budget.step) / this.trial.k < samplesMin
     );
   }
 

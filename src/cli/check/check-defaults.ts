@@ -5,7 +5,7 @@ import {
 } from "../../analysis/after-run/deciding-defaults.ts";
 import type { CheckedScenario, Judged } from "../../analysis/check/check-report.ts";
 import type { CheckTerms } from "../../analysis/whole-check/terms.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { traitsOf } from "../../result/figures/budget-figures.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import { liftedDefaultsOf } from "../../scenario/defaults/lifted-defaults.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -32,7 +32,7 @@ export async function withDefaultsOfCheck(
 function missedIn({ id, max, min, verdict, estimate, worst, seen }: Judged, figure = ""): MissedBudget[] {
   if (verdict === "pass" || estimate === null || worst === null) return [];
   const isTooBad = (value: number) =>
-    budgetFigure(figure)?.better === "more" ? value < (min ?? value) : value > (max ?? value);
+    traitsOf({ figure })?.better === "more" ? value < (min ?? value) : value > (max ?? value);
   return isTooBad(estimate) && isTooBad(worst.value)
     ? [{ id, max, min, seed: seen?.seed ?? worst.seed }]
     : [];

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { hasIncrease } from "../../analysis/check/baseline/judge-increases.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { isOn, traitsOf } from "../../result/figures/budget-figures.ts";
 import { type Figure, wholeFigure } from "../../result/figures/figure.ts";
 import type { Measures } from "../../result/figures/measures.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
@@ -38,7 +38,7 @@ export function budgetsOfResult(
         ? asBudget(found, budget as Budget, measures, result)
         : found;
     // Figures of labs without a unit of their own are times.
-    const { unit, better } = budgetFigure(text) ?? { unit: "ms", better: "less" };
+    const { unit, better } = traitsOf({ figure: text }) ?? { unit: "ms", better: "less" };
     return [
       { ...(figure ?? wholeFigure({ id, text, unit, better }, { fromMs: 0, toMs: 0 }, [])), id, measures },
     ];
@@ -63,10 +63,10 @@ function asBudget(
     figure: budget.figure,
     samplesMin: Math.max(standard.samplesMin, budget.samples ?? 0),
   };
-  if (budget.figure === "queueAge" && losses?.kinds.length && result.books?.[budget.queue]?.missing)
+  if (isOn(budget, "message age", "peak") && losses?.kinds.length && result.books?.[budget.queue]?.missing)
     return undefined;
   const responses = figure.parts[0]?.slices[0];
-  if (budget.figure !== "latency" || responses?.kind !== "times") return figure;
+  if (!isOn(budget, "response time", "quantile") || responses?.kind !== "times") return figure;
   const { refused, failed, inFlight } = result.simulated[budget.step];
   const lostOutside = budget.clock === "service" ? (failed.carrier ?? 0) : 0;
   const errors = {

@@ -1,6 +1,7 @@
 import { errorsIn, lateMessagesIn } from "../../result/derived/evidence.ts";
 import { LOSS_WINDOW_MS } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { textMember } from "../../result/resolved.ts";
 import type { Goal, Result, Step } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
@@ -55,7 +56,8 @@ export function isMetByDefinition(result: Result, goal: Goal, rerun: Rerun): boo
   const fault = textMember(budgetOf(result, goal) ?? {}, "fault");
   const isLeftOut =
     result.incidents?.some((one, at) => rerun.without.includes(at) && faultId(one) === fault) === true;
-  if (!isLeftOut || goal.figure !== "recovery") return isLeftOut && lateMessagesIn(result, rerun) > 0;
+  if (!isLeftOut || !isOn(goal, "responses", "duration"))
+    return isLeftOut && lateMessagesIn(result, rerun) > 0;
   const saved = unansweredRequests(result).value - errorsIn(rerun);
   const own = ownLosses(result, fault, goal.worst?.atMs ?? 0);
   if (own > 0 && saved > JOINT_SAVING_SHARE * own) return false;

@@ -1,4 +1,5 @@
 import type { ComparedFigure } from "../../result/compare/comparison.ts";
+import { figureHas } from "../../result/figures/budget-figures.ts";
 import { countsUnanswered, type MetricNotes } from "../../result/figures/metric-notes.ts";
 
 /** Patterns of ids, in the order in which users notice their figures. Other figures only matter to operators. */
@@ -54,10 +55,8 @@ export function byNotice(figure: FigureSides, other: FigureSides): number {
 /** Figures of a kind of requests that follow from its answers: the network cost and median latency of those that are answered, and how the other requests ended. */
 const BY_ANSWERS = /^(.+?)\.(?:(trips|hops|bytes|client\.p50|service\.p\d+)|failed|refused)$/;
 
-const MESSAGE_METRICS = ["queueAge", "lateRecords", "allRight"];
-
-const isOfMessages = ({ id, figure = "" }: MovedFigure): boolean =>
-  id.startsWith("queues.") || MESSAGE_METRICS.includes(figure);
+const isOfMessages = (figure: MovedFigure): boolean =>
+  figure.id.startsWith("queues.") || figureHas(figure, "about", "messages");
 
 /** Whether a figure moved only because more or fewer requests are answered, or because refusals and failures replaced each other. */
 export function isForAnswers(figure: MovedFigure, all: readonly MovedFigure[]): boolean {

@@ -1,3 +1,5 @@
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { endingsOf } from "../../result/figures/figure-groups.ts";
 import { REQUEST_METRICS } from "../../result/figures/metric-text.ts";
 import { percentText } from "../../result/number-text.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
@@ -12,7 +14,7 @@ export function aloneText(result: Result, goal: Goal): Sentence {
   if (goal.alone === undefined) return [];
   const place = result.goals?.indexOf(goal) ?? 0;
   const share = withText(sumAt(result, "goals", place, "alone", "value"), percentText);
-  const ended = { refused: "refused", failed: "failed" }[goal.figure];
+  const ended = onlyEndingOf(goal);
   const when = worstSliceText(result, goal);
   const how = ended === undefined ? " got a response" : ended === "refused" ? " were refused" : " failed";
   if (ended === undefined && goal.alone.value === 0)
@@ -31,9 +33,8 @@ function worstSliceText(result: Result, goal: Goal): Sentence {
 export function aloneMetricText(result: Result, goal: Goal): Sentence {
   const { alone, unit, min, max } = goal;
   if (alone === undefined) return [];
-  const { figure } = goal;
   const ofResponses = budgetOf(result, goal)?.answers === "full" ? "full" : "availability";
-  const metric = REQUEST_METRICS[figure === "refused" || figure === "failed" ? figure : ofResponses];
+  const metric = REQUEST_METRICS[onlyEndingOf(goal) ?? ofResponses];
   const name = `${metric(`${typeName(alone.step)} requests`)} is ${figureText(alone.value, unit, min, max)}`;
   return msg`the ${{ name }}${worstSliceText(result, goal)} (limit: ${{ name: limitText(max, min, unit) }})`;
 }
@@ -43,3 +44,5 @@ export function partlyMet({ goals = [] }: Result): Goal | undefined {
   const beyond = ({ alone, max, min }: Goal): number => Math.abs((alone?.value ?? 0) - (max ?? min ?? 0));
   return goals.filter(({ alone }) => alone !== undefined).sort((a, b) => beyond(b) - beyond(a))[0];
 }
+
+const onlyEndingOf = (goal: Goal) => (isOn(goal, ["refusals", "failures"]) ? endingsOf(goal)[0] : undefined);

@@ -1,8 +1,9 @@
 import { hasRedeliveries } from "../../result/derived/late-messages.ts";
 import { REPORTED_MIN, windowsOf, windowsWithLosses } from "../../result/derived/loss-windows.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { isOn, traitsOf } from "../../result/figures/budget-figures.ts";
 import { countsUnanswered, STOPPED_QUEUE } from "../../result/figures/metric-notes.ts";
+import { limitedQueue } from "../../result/figures/target.ts";
 import { percentText } from "../../result/number-text.ts";
 import { hasServiceAbove, UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import { type JsonRecord, scenarioList, textMember } from "../../result/resolved.ts";
@@ -49,7 +50,7 @@ export const hasReversedLimit = (goal: Goal): boolean => isReversed(goal.figure,
 
 /** Whether limits keep a metric from being good. @param name the budget's `figure` */
 export function isReversed(name: string, { max, min }: Pick<Goal, "max" | "min">): boolean {
-  const figure = budgetFigure(name);
+  const figure = traitsOf({ figure: name });
   return figure !== undefined && (figure.better === "more" ? max : min) !== null;
 }
 
@@ -68,7 +69,7 @@ export function stepsOfGoal(result: Result, goal: Goal): readonly Step[] {
 
 /** Whether a goal counts group members who were never shown their packet. They sent no request, so tables of requests leave them out. */
 export const countsUnseen = (result: Result, goal: Goal): boolean =>
-  goal.figure === "availability" &&
+  isOn(goal, "responses", "share") &&
   stepsOfGoal(result, goal).includes("grab") &&
   sumAt(result, "totals", "grab", "unseen").value > 0;
 
@@ -108,7 +109,7 @@ interface GoalContext {
 /** A latency leaves out errors if another budget limits them. */
 function uncountedErrorsText({ result, goal, budget }: GoalContext): string {
   const isUncounted =
-    goal.figure === "latency" &&
+    isOn(goal, "response time") &&
     goal.max !== null &&
     !countsUnanswered(goal) &&
     unansweredRequests(result, customStep(textMember(budget, "step"))).value > 0;
@@ -117,27 +118,28 @@ function uncountedErrorsText({ result, goal, budget }: GoalContext): string {
 
 function valueText(context: GoalContext): Sentence {
   const { result, goal, place } = context;
-  const { figure } = goal;
-  if (goal.value === null) return [figure === "latency" && result.complete ? "too few requests" : "no data"];
+  if (goal.value === null)
+    return [isOn(goal, "response time", "quantile") && result.complete ? "too few requests" : "no data"];
   const value = withText(sumAt(result, "goals", place, "value"), (number) =>
     figureText(number, goal.unit, goal.min, goal.max),
   );
-  const remark = REMARKS[figure]?.(context) ?? rangeRemark(context);
+  const remark = remarkOf(context) ?? rangeRemark(context);
   return remark === undefined ? [value] : msg`${value} (${remark})`;
 }
 
-type Remark = (context: GoalContext) => Sentence | undefined;
-
-/** Remarks on values, by the budget's `figure`. */
-const REMARKS: Readonly<Record<string, Remark>> = {
-  latency: inTimeRemark,
-  queueAge: (context) => stoppedRemark(context) ?? lostRemark(context),
-  bookLag: stoppedRemark,
-  allRight: (context) =>
-    context.goal.ignoresLaterFault ? undefined : (neverCorrectRemark(context) ?? stragglersRemark(context)),
-  recovery: (context) =>
-    context.goal.ignoresLaterFault ? undefined : (unrecoveredRemark(context) ?? laterFaultRemark(context)),
-};
+/** What a reader must know about a value of this metric. */
+function remarkOf(context: GoalContext): Sentence | undefined {
+  const { goal } = context;
+  if (isOn(goal, "response time", "quantile")) return inTimeRemark(context);
+  if (isOn(goal, "message age", "peak")) return stoppedRemark(context) ?? lostRemark(context);
+  if (isOn(goal, "message age")) return stoppedRemark(context);
+  if (goal.ignoresLaterFault) return undefined;
+  if (isOn(goal, "late messages", "duration"))
+    return neverCorrectRemark(context) ?? stragglersRemark(context);
+  return isOn(goal, "responses", "duration")
+    ? (unrecoveredRemark(context) ?? laterFaultRemark(context))
+    : undefined;
+}
 
 /** The estimated range over seeds, if the value is uncertain. */
 function rangeRemark({
@@ -169,8 +171,8 @@ function stoppedRemark({ goal }: GoalContext): Sentence | undefined {
 
 /** Messages that were given up have no age. They miss the budget, or another budget limits them. */
 function lostRemark({ result, goal, budget }: GoalContext): Sentence | undefined {
-  const lost = sumAt(result, "books", textMember(budget, "queue"), "missing");
-  const late = sumAt(result, "books", textMember(budget, "queue"), "late");
+  const lost = sumAt(result, "books", limitedQueue(budget), "missing");
+  const late = sumAt(result, "books", limitedQueue(budget), "late");
   if (lost.value === 0) return undefined;
   const count = (number: SourcedNumber) => countIn(result, number, roundedCountText);
   const messages = msg`${count(lost)} lost ${lost.value === 1 ? "message" : "messages"}`;
@@ -181,7 +183,7 @@ function lostRemark({ result, goal, budget }: GoalContext): Sentence | undefined
 
 /** If records stay wrong, the value is only the time until the run ended. */
 function neverCorrectRemark({ result, goal, budget }: GoalContext): Sentence | undefined {
-  const book = result.books?.[textMember(budget, "of")];
+  const book = result.books?.[limitedQueue(budget)];
   if (book?.rightAgainAtMs !== null || goal.isKept !== false) return undefined;
   return [`until the run ended; some messages were ${book.missing > 0 ? "never handled" : "handled twice"}`];
 }
@@ -190,7 +192,7 @@ function neverCorrectRemark({ result, goal, budget }: GoalContext): Sentence | u
 function stragglersRemark({ result, goal, budget }: GoalContext): Sentence | undefined {
   const { fromMs, partWindowMs, parts } = result.series;
   const sinceMs = result.incidents?.find((one) => faultId(one) === budget.fault)?.atMs ?? fromMs;
-  const { depth = [] } = parts.queues?.[textMember(budget, "of")] ?? {};
+  const { depth = [] } = parts.queues?.[limitedQueue(budget)] ?? {};
   const last = depth.findLastIndex((count) => Number(count) >= REPORTED_MIN * result.scale.k);
   const isGone = last >= 0 && fromMs + (last + 2) * partWindowMs <= sinceMs + (goal.max ?? 0);
   return isGone && goal.isKept === false
@@ -222,4 +224,4 @@ function laterFaultRemark({ result, goal, budget }: GoalContext): Sentence | und
 
 /** Whether a goal on the age of messages may be missed by copies alone, although no message is late. */
 export const countsCopies = (result: Result, goal: Goal): boolean =>
-  goal.figure === "queueAge" && hasRedeliveries(result, textMember(budgetOf(result, goal) ?? {}, "queue"));
+  isOn(goal, "message age", "peak") && hasRedeliveries(result, limitedQueue(budgetOf(result, goal)));

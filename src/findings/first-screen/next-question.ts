@@ -1,4 +1,4 @@
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { judgesAnswers } from "../../result/figures/figure-groups.ts";
 import { isNearLimit } from "../../result/figures/near-limit.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
@@ -51,6 +51,6 @@ export function nextQuestion(result: Result): "cure" | "room" | undefined {
   if (tone !== "bad") return saturatedAtEndText(result) === undefined ? "room" : undefined;
   // The search for a fix assumes a goal for requests only if the scenario has none.
   const isOfRequests = (goal: Goal) =>
-    goal.severity === "error" && !hasReversedLimit(goal) && budgetFigure(goal.figure)?.tells !== undefined;
+    goal.severity === "error" && !hasReversedLimit(goal) && judgesAnswers(goal);
   return goals.some(isOfRequests) ? undefined : "cure";
 }

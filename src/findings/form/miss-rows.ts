@@ -1,5 +1,6 @@
 import { groups, sort } from "d3-array";
 import { hasOwner, segmentsOf, withoutPlace } from "../../result/component-id.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { allDigitsText, countText, durationText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
@@ -112,13 +113,12 @@ export const namesPart = ({ kind }: Line): boolean => kind === "full" || kind ==
 
 /** The requests that count against a budget: what they "were", and their noun. */
 function badRequestWords(result: Result, goal: Goal): { were: string; noun: string } {
-  const { figure } = goal;
-  if (figure === "latency" || figure === "meanLatency")
+  if (isOn(goal, "response time"))
     return countsUnanswered(goal)
       ? { were: "were too slow or errors", noun: "slow responses and errors" }
       : { were: "were too slow", noun: "slow responses" };
-  if (figure === "refused") return { were: "were refused", noun: "refused requests" };
-  if (figure === "failed") return { were: "failed", noun: "failed requests" };
+  if (isOn(goal, "refusals")) return { were: "were refused", noun: "refused requests" };
+  if (isOn(goal, "failures")) return { were: "failed", noun: "failed requests" };
   return budgetOf(result, goal)?.answers === "full"
     ? { were: "were errors or degraded", noun: "errors and degraded responses" }
     : { were: "were errors", noun: "errors" };

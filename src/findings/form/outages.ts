@@ -1,6 +1,8 @@
 import { sort } from "d3-array";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { type ErrorPeriod, outagesOf } from "../../result/derived/outages.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import type { Result } from "../../result/result.ts";
 import type { Line } from "../../result/schema/form.ts";
 import { overlapShare } from "../../result/span.ts";
@@ -33,7 +35,7 @@ export const isOutageLine = ({ kind }: Line): boolean => kind === "outage" || ki
 /** The outages that no row "When" of a missed goal dates. One without an end is always told. */
 export function untoldOutages(result: Result): Line[] {
   const told = goalsWithMiss(result)
-    .filter(({ figure = "" }) => ["availability", "refused", "failed", "recovery"].includes(figure))
+    .filter((goal) => countsErrors(goal) || isOn(goal, "responses", "duration"))
     .flatMap(({ miss }) => miss?.periods.flatMap(({ when }) => when ?? []) ?? []);
   return outageLines(result).filter(
     ({ fromMs = 0, toMs = 0, isOpenEnded }) =>

@@ -1,4 +1,5 @@
 import { ROUGH_BELOW, ROUGH_MARK } from "../../result/derived/significance.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
 import { allDigitsText } from "../../result/number-text.ts";
 import { conditionsOf } from "../../result/parts/needs.ts";
@@ -106,7 +107,7 @@ function caveatNotes(result: Result): Note[] {
 
 /** Outside the gala, the scenario's note on defaults is about latency, which only a budget on latency depends on. */
 const mayDependOnDefaults = (result: Result): boolean =>
-  hasPackets(result) || (result.goals ?? []).some((goal) => ["latency", "meanLatency"].includes(goal.figure));
+  hasPackets(result) || (result.goals ?? []).some((goal) => isOn(goal, "response time"));
 
 const whyTooCoarse = ({ scale: { busy } }: Result): string =>
   busy === undefined

@@ -1,6 +1,7 @@
 import { greatest, sort, sum } from "d3-array";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
-import type { BudgetFigureName } from "../../result/figures/budget-figures.ts";
+import { traitsOf } from "../../result/figures/budget-figures.ts";
+import { timedQueue } from "../../result/figures/target.ts";
 import type { Goal, Incident, Result, Step } from "../../result/result.ts";
 import { capitaliseSentence, msg, type Sentence, sumAt } from "../../result/text/message.ts";
 import { numberWord } from "../../result/text/people-text.ts";
@@ -54,45 +55,13 @@ const WEIGHTS: Partial<Record<CountedImpact["kind"], number>> = {
   retries: -1,
 };
 
-/** The impacts that each metric counts. */
-const COUNTED: Partial<Record<string, readonly CountedImpact["kind"][]>> = {
-  availability: ["unanswered", "lost", "unseen", "reduced"],
-  recovery: ["unanswered", "lost", "reduced"],
-  refused: ["unanswered", "lost"],
-  failed: ["unanswered", "lost"],
-  goodput: ["unanswered", "lost"],
-  latency: ["slow", "unanswered", "lost"],
-  meanLatency: ["slow", "unanswered", "lost"],
-  amplification: ["retries"],
-  rpo: ["lostWrites"],
-  lostWrites: ["lostWrites"],
-  queueAge: ["late", "missing"],
-  lateCredits: ["late", "missing"],
-  lateRecords: ["late", "missing"],
-  bookLag: ["late", "missing"],
-  moneyRight: ["late", "missing"],
-  allRight: ["late", "missing"],
-  wrongRecords: ["missing", "twice", "lostWrites"],
-  rto: [],
-  staleReads: [],
-  staleAge: [],
-  lag: [],
-  soldOut: [],
-  lapsed: [],
-  ledgerError: [],
-  count: [],
-  utilisation: [],
-  timeToMask: [],
-  blastRadius: [],
-} satisfies Record<BudgetFigureName, readonly CountedImpact["kind"][]>;
-
 /** Whether a goal counts an impact: by its metric, and by its requests, queue or item. */
 function isCounted(result: Result, goal: Goal, { kind, about = [] }: CountedImpact): boolean {
-  const { answers, of, queue, book } = budgetOf(result, goal) ?? {};
-  if (hasReversedLimit(goal) || !COUNTED[goal.figure]?.includes(kind)) return false;
+  const budget = budgetOf(result, goal);
+  if (hasReversedLimit(goal) || !traitsOf(goal)?.impacts.some((counted) => counted === kind)) return false;
   if (kind === "unseen") return countsUnseen(result, goal);
-  if (kind === "reduced") return answers === "full";
-  const covered: readonly unknown[] = [...stepsOfGoal(result, goal), of, queue, book];
+  if (kind === "reduced") return budget?.answers === "full";
+  const covered: readonly unknown[] = [...stepsOfGoal(result, goal), budget?.of, timedQueue(budget)];
   return about.every((name) => covered.includes(name));
 }
 

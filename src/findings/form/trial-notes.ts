@@ -2,6 +2,7 @@ import { errorsIn } from "../../result/derived/evidence.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { overridesAt } from "../../result/override-path.ts";
@@ -136,7 +137,7 @@ const isStillDown = (result: Result, fix: Cure): boolean =>
 /** Whether a goal on latency leaves out the many errors that remain with a fix. */
 function ignoresErrors(result: Result, { evidence: { people } }: Cure, goal: Goal): boolean {
   const { step } = budgetOf(result, goal) ?? {};
-  if (goal.figure !== "latency" || typeof step !== "string" || countsUnanswered(goal)) return false;
+  if (!isOn(goal, "response time") || typeof step !== "string" || countsUnanswered(goal)) return false;
   return (
     (people?.unanswered[step] ?? 0) >
     Math.max(REPORTED_MIN * result.scale.k, LOSS_SHARES.some * (people?.asked?.[step] ?? 0))

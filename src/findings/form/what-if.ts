@@ -1,6 +1,7 @@
 import { extent, groups } from "d3-array";
 import { latencyLimits } from "../../result/derived/people-of.ts";
 import { isClearlyMore, isRoughCount, ROUGH_MARK } from "../../result/derived/significance.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { Cell, Row } from "../../result/schema/form.ts";
 import type { GoalEvidence } from "../../result/schema/trials.ts";
@@ -68,12 +69,12 @@ export function verdictInRuns(cell: Cell): string {
 
 /** The name of a budget's metric, if it is short enough for a row. */
 function metricLabel(result: Result, goal: Goal): string {
-  const { figure, quantile, answers } = budgetOf(result, goal) ?? {};
-  if (figure === "latency" && typeof quantile === "number") return `${quantileText(quantile)} latency`;
-  if (figure === "queueAge") return "queue lag";
-  if (figure === "lag") return "replica lag";
-  if (figure !== "availability") return "result";
-  return answers === "full" ? "complete responses" : figure;
+  const { quantile, answers } = budgetOf(result, goal) ?? {};
+  if (isOn(goal, "response time") && typeof quantile === "number") return `${quantileText(quantile)} latency`;
+  if (isOn(goal, "message age", "peak")) return "queue lag";
+  if (isOn(goal, "replica lag")) return "replica lag";
+  if (!isOn(goal, "responses", "share")) return "result";
+  return answers === "full" ? "complete responses" : "availability";
 }
 
 const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>

@@ -5,6 +5,7 @@ import { RECOVERY_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts"
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
 import { repeatedMessages } from "../../result/derived/people-of.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
 import { FULL, hasServiceAbove, UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
@@ -141,7 +142,7 @@ function repeatsText(result: Result): Sentence | undefined {
 /** Many unanswered requests of a core kind that no goal on availability covers. */
 function unjudgedLosses(result: Result) {
   const judged = scenarioList(result, "budgets")
-    .filter(({ figure, severity }) => figure === "availability" && severity !== "off")
+    .filter((budget) => isOn(budget, "responses", "share") && budget.severity !== "off")
     .flatMap((budget) => stepsOfBudget(result, budget));
   return (hasPackets(result) ? [] : coreStepsOf(result))
     .map((step) => ({

@@ -6,6 +6,7 @@ import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { LOSS_WINDOW_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { lostIn } from "../../result/derived/unanswered.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { durationText } from "../../result/number-text.ts";
 import { metricsOfRow, utilisationRows } from "../../result/parts/utilisation.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
@@ -67,7 +68,7 @@ function lastingFault(result: Result): Sentence | undefined {
   const span = [windowAt(result, (fault.atMs + clock.toMs) / 2), windowAt(result, clock.toMs)] as const;
   const goal = goals.find((one) => {
     const budget = budgetOf(result, one);
-    if (one.figure !== "availability" || one.isKept !== true || budget?.when !== undefined) return false;
+    if (!isOn(one, "responses", "share") || one.isKept !== true || budget?.when !== undefined) return false;
     const covered = stepsOfBudget(result, budget);
     const lost = sum(covered, (step) => lostIn(result, step, span).value);
     const offered = sum(covered, (step) => sum(result.series.steps[step].offered.slice(...span)));

@@ -1,5 +1,6 @@
 import { type LatencyLimit, latencyLimits } from "../../result/derived/people-of.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { type SourcedNumber, sumAt } from "../../result/text/message.ts";
@@ -20,7 +21,7 @@ export const SLOW_WEIGHT = 0.1;
 /** The weight of an unanswered request. A few of them, which miss no goal, come after the slow answers that do. */
 export function lossWeight(result: Result): number {
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
-  const isOnlySlow = missed.length > 0 && missed.every(({ figure }) => figure === "latency");
+  const isOnlySlow = missed.length > 0 && missed.every((goal) => isOn(goal, "response time"));
   return isOnlySlow && !areManyRequests(result, unansweredRequests(result)) && slowAnswers(result).length > 0
     ? SLOW_WEIGHT
     : 1;

@@ -1,3 +1,4 @@
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { BUSY_FAMILIES, highestLevel, loadOf } from "../../result/figures/part-levels.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -19,7 +20,7 @@ export function unmeasuredText(result: Result): Sentence | undefined {
 function withoutLoad(result: Result, budget: JsonRecord): Sentence | undefined {
   const { incidents = [], clock, series } = result;
   const family = BUSY_FAMILIES.find((family) => family === budget.of);
-  if (budget.figure !== "utilisation" || family === undefined) return undefined;
+  if (!isOn(budget, "load") || family === undefined) return undefined;
   const parts = Array.isArray(budget.parts) ? new Set<string>(budget.parts) : undefined;
   const isIdle = incidents.some(({ atMs, untilMs }) => {
     // Work that has begun may still end in the first window.

@@ -7,7 +7,7 @@ import {
 } from "../../findings/first-screen/budget-words.ts";
 import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
 import type { Finding, FindingOf } from "../../findings/run/finding.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { figureHas } from "../../result/figures/budget-figures.ts";
 import { countText } from "../../result/number-text.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
@@ -149,7 +149,7 @@ function shortfallNote(result: Result, goal: Goal): Markup | null {
   return html`<small>${sentence(msg`Error budget: ${gapOf("value")} used, ${gapOf("min")} allowed.`)}</small>`;
 }
 
-const isLateness = (goal: Goal): boolean => budgetFigure(goal.figure)?.ofLateness === true;
+const isLateness = (goal: Goal): boolean => figureHas(goal, "about", "messages");
 
 function rest(result: Result, kept: readonly JudgedGoal[], hasMore: boolean): Markup | null {
   if (kept.length === 0) return null;

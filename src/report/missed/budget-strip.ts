@@ -1,6 +1,7 @@
 import { extent, greatest } from "d3-array";
 import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
 import { goalsWithMiss, missRows } from "../../findings/form/miss-rows.ts";
+import { traitsOf } from "../../result/figures/budget-figures.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { MISS_LABELS, type MissCurve } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";
@@ -15,14 +16,6 @@ export const DRAWN_MAX = 6;
 const LANE_PX = 56;
 /** Room below the lowest value of a curve that hangs from its limit, as a share of its range. */
 const FOOT = 0.15;
-
-/** Short names of the metrics that a curve shows, by the key `figure`. */
-const CURVE_NAMES: Readonly<Record<string, string>> = {
-  availability: "availability",
-  goodput: "goodput",
-  latency: "latency",
-  queueAge: "age of the oldest message",
-};
 
 const words = (text: string): Sentence => [{ name: withNbsp(text) }];
 
@@ -93,7 +86,7 @@ function laneOf(
   );
   const worst = greatest(levels, ({ value }) => (better === "less" ? value : -value));
   const figure = worst && roughFigureText(worst.value, unit, limit);
-  const name = CURVE_NAMES[standIn ?? metric];
+  const name = traitsOf({ figure: standIn ?? metric })?.label;
   const extreme = `${better === "less" ? "up" : "down"} to ${figure}`;
   const inWorstSlice = `(worst ${sliceText(windowMs)} window)`;
   const texts = (

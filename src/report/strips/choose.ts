@@ -5,8 +5,9 @@ import { faultId } from "../../findings/first-screen/fault-words.ts";
 import { countIn } from "../../findings/form/cells.ts";
 import { beforeText, duringText, observedLabel } from "../../findings/form/fault-impacts.ts";
 import { estimatedImpact, mainObservationsOf, OBSERVED_KINDS } from "../../findings/run/impact-at-time.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import type { Result } from "../../result/result.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { dependsOnBacklog, OF_FAILOVER } from "../../result/figures/figure-groups.ts";
+import type { Goal, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { msg, plainText } from "../../result/text/message.ts";
 import { breakerStrips } from "./kinds/breakers.ts";
@@ -38,16 +39,12 @@ const STRIPS_MAX = 4;
 /** Maximum number of marked faults in a lane, and of impacts beside a strip. */
 const FAULTS_MAX = 4;
 
-/** The strips that show the figures of budgets. Late messages are in the strip of the lag, too. */
-const KIND_BY_FIGURE: Readonly<Record<string, Strip["kind"]>> = {
-  timeToMask: "masking",
-  rto: "failover",
-  rpo: "failover",
-  lostWrites: "failover",
-  lag: "lag",
-  staleReads: "lag",
-  staleAge: "lag",
-};
+/** The strip that shows the figure of a budget; undefined for one on requests or their load. */
+function stripKindOf(goal: Goal): Strip["kind"] | undefined {
+  if (isOn(goal, "masks")) return "masking";
+  if (isOn(goal, OF_FAILOVER)) return "failover";
+  return dependsOnBacklog(goal) ? "lag" : undefined;
+}
 
 /** A run on one time axis. */
 export interface RunStrips {
@@ -151,8 +148,7 @@ function missedGoalsIn(result: Result, strip: Strip): number {
     incidentsOf(result, fault).map((one) => faultId(one)),
   );
   return (result.goals ?? []).filter((goal) => {
-    const { figure } = goal;
-    const kind = budgetFigure(figure)?.ofLateness ? "lag" : KIND_BY_FIGURE[figure];
+    const kind = stripKindOf(goal);
     return goal.isKept === false && (kind === strip.kind || names.includes(budgetOf(result, goal)?.fault));
   }).length;
 }

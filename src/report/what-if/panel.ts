@@ -1,4 +1,4 @@
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { dependsOnBacklog } from "../../result/figures/figure-groups.ts";
 import { withStoredOrder } from "../../result/key-order.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -130,7 +130,7 @@ function askedWindow(
 /** A budget on an age or a lag makes `--from` warm up from the start. `run.begin` avoids that, but must not follow the period of a budget. */
 function canShortenWarmUp(result: Pick<Result, "scenario">): boolean {
   const budgets = scenarioList(result, "budgets");
-  return budgets.some(({ figure }) => budgetFigure(figure)?.ofBacklog) && !budgets.some(({ when }) => when);
+  return budgets.some(dependsOnBacklog) && !budgets.some(({ when }) => when);
 }
 
 /** The start of the first fault; without faults, the second with the most shakes. */

@@ -1,4 +1,4 @@
-import { budgetFigure } from "../figures/budget-figures.ts";
+import { traitsOf } from "../figures/budget-figures.ts";
 import { orderChanges } from "../key-order.ts";
 import { isJsonRecord } from "../resolved.ts";
 import { withWrittenServices } from "../service-key.ts";
@@ -106,7 +106,7 @@ function valuesByPath({ resolved, assumptions }: ResolvedScenario): Map<string, 
 function limitsIn(resolved: unknown): [path: string, text: string][] {
   const budgets = isJsonRecord(resolved) && Array.isArray(resolved.budgets) ? resolved.budgets : [];
   return budgets.filter(isJsonRecord).flatMap((budget) => {
-    const unit = budgetFigure(budget.figure)?.unit;
+    const unit = traitsOf(budget)?.unit;
     return Object.entries({ min: unit, max: unit, quantile: "share" as const }).flatMap(([key, ofKey]) => {
       const value = budget[key];
       return typeof value === "number" && ofKey !== undefined

@@ -1,5 +1,7 @@
-import { budgetFigure } from "../figures/budget-figures.ts";
-import { scenarioList, scenarioValue, textMember } from "../resolved.ts";
+import { figureHas } from "../figures/budget-figures.ts";
+import { judgesAnswers } from "../figures/figure-groups.ts";
+import { timedQueue } from "../figures/target.ts";
+import { scenarioList, scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import { plus, type SourcedNumber, sumAt } from "../text/message.ts";
@@ -44,15 +46,9 @@ const MANY = 0.01;
 
 /** The queues whose late or lost messages a goal counts. */
 export const queuesWithGoal = (result: Result): string[] =>
-  scenarioList(result, "budgets")
-    .filter(
-      (budget) =>
-        budgetFigure(budget.figure)?.ofLateness === true && textMember(budget, "severity") !== "off",
-    )
-    .flatMap(
-      (budget) =>
-        ["of", "queue", "book"].map((key) => textMember(budget, key)).find((name) => name !== "") ?? [],
-    );
+  scenarioList(result, "budgets").flatMap((budget) =>
+    budget.severity === "off" ? [] : (timedQueue(budget) ?? []),
+  );
 
 /** Whether there is late work that no goal limits. */
 export function hasLateWithoutGoal(result: Result): boolean {
@@ -67,16 +63,12 @@ export function hasLateWithoutGoal(result: Result): boolean {
 /** Whether requests missed a goal, while messages met theirs, or have none and all arrived. Then requests are reported first, however many messages were late. */
 export function isLatenessAllowed(result: Result): boolean {
   const { goals = [] } = result;
-  const ofMessages = goals.filter(({ figure }) => figure === "queueAge");
+  const ofMessages = goals.filter((goal) => figureHas(goal, "about", "messages"));
   return (
     (ofMessages.length > 0 || (!hasPackets(result) && sumAt(result, "books", "*", "missing").value === 0)) &&
     ofMessages.every(({ isKept }) => isKept === true) &&
-    goals.every(
-      ({ figure, isKept }) => isKept !== false || budgetFigure(figure ?? "")?.tells !== undefined,
-    ) &&
-    goals.some(
-      ({ figure, isKept }) => (figure === "availability" || figure === "latency") && isKept === false,
-    )
+    goals.every((goal) => goal.isKept !== false || judgesAnswers(goal)) &&
+    goals.some(({ isKept }) => isKept === false)
   );
 }
 
@@ -91,6 +83,6 @@ export function hasRedeliveries(result: Result, queue: string): boolean {
 
 /** Whether goals limit late messages, and all of these goals are met. */
 export function isLatenessWithinGoals({ goals = [] }: Result): boolean {
-  const ofLateness = goals.filter(({ figure }) => budgetFigure(figure ?? "")?.ofLateness === true);
+  const ofLateness = goals.filter((goal) => figureHas(goal, "about", "messages"));
   return ofLateness.length > 0 && ofLateness.every(({ isKept }) => isKept === true);
 }

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { isOn } from "../figures/budget-figures.ts";
 import { scenarioList, textMember } from "../resolved.ts";
 import type { HistogramJson, Result, Step } from "../result.ts";
 import type { People } from "../schema/people.ts";
@@ -77,7 +78,8 @@ export interface LatencyLimit {
 export const latencyLimits = (result: Result): LatencyLimit[] =>
   scenarioList(result, "budgets").flatMap((budget, place) => {
     const step = stepsOf(result).find((name) => name === budget.step);
-    if (step === undefined || typeof budget.max !== "number" || budget.figure !== "latency") return [];
+    if (step === undefined || typeof budget.max !== "number" || !isOn(budget, "response time", "quantile"))
+      return [];
     const isAtServers = budget.clock === "service";
     const limitMs = sumAt(result, "scenario", "resolved", "budgets", place, "max");
     const count = slowerThan(result, step, budget.max, isAtServers ? "service" : "client");
@@ -116,7 +118,7 @@ export function isOnlyRepeating(result: Result): boolean {
   const missed = result.goals?.filter(({ isKept }) => isKept === false) ?? [];
   return (
     missed.length > 0 &&
-    missed.every(({ figure }) => figure === "wrongRecords") &&
+    missed.every((goal) => isOn(goal, "wrong records")) &&
     sumAt(result, "books", "*", "missing").value === 0
   );
 }

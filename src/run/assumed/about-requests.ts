@@ -1,6 +1,6 @@
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { OUTCOMES } from "../../result/figures/figure-groups.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 
 /** Whether a budget depends on how the calls of requests end. */
-export const isAboutRequests = ({ figure }: Budget): boolean =>
-  budgetFigure(figure)?.tells !== undefined || figure === "recovery";
+export const isAboutRequests = (budget: Budget): boolean => isOn(budget, [...OUTCOMES, "response time"]);

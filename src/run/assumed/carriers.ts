@@ -1,4 +1,5 @@
 import { hasTrait } from "../../result/fault-traits.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { percentText, sizeText } from "../../result/number-text.ts";
 import { RESEND } from "../../scenario/defaults/omitted-keys.ts";
 import { activeFaults, isWithin, periodOfFault } from "../../scenario/names.ts";
@@ -9,7 +10,7 @@ import type { AssumptionSource } from "./source.ts";
 /** Without TCP's rules, a lossy carrier delays a message of many packets no more than one packet. */
 export const ignoredSize: AssumptionSource = (budget, figure, { world }) => {
   const { scenario } = world.params;
-  if (budget.figure !== "latency" && budget.figure !== "meanLatency") return [];
+  if (!isOn(budget, "response time")) return [];
   if (!scenario.silent?.includes(RESEND) || budget.clock !== "client") return [];
   const { up, down } = bytesOfStep(scenario, budget.step);
   return activeFaults(scenario).flatMap((fault) => {

@@ -1,6 +1,7 @@
 /** Without `ackTimeout`, a primary waits for its replicas forever. MySQL's goes on alone, and these writes are lost with it. */
 
 import { hasTrait } from "../../result/fault-traits.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { durationText } from "../../result/number-text.ts";
 import { isOnLostWrites, isOnLostWritesOfSet } from "../../scenario/budgets/lost-writes.ts";
 import { DECIDED_BY } from "../../scenario/defaults/omitted-keys.ts";
@@ -45,7 +46,7 @@ export const waitingPrimary: AssumptionSource = (budget, _, { world, result }) =
 export const waitingSetPrimary: AssumptionSource = (budget, _, { world }) => {
   const { scenario, plan } = world.params;
   const { mode, replicas, ackTimeout, failover } = scenario.sets.storage;
-  const isOfItem = budget.figure === "wrongRecords" && Object.hasOwn(scenario.items ?? {}, budget.of);
+  const isOfItem = isOn(budget, "wrong records") && Object.hasOwn(scenario.items ?? {}, budget.of);
   if (mode !== "leader") return [];
   const sets = plan.sets.filter(({ name }) => isOfItem || isOnLostWritesOfSet(budget, name, scenario));
   const cutOffCounts = sets.flatMap(({ name }) => isolationsOf(name, scenario));

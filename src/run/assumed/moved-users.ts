@@ -1,7 +1,7 @@
 import { range } from "d3-array";
 import { turnsOf } from "../../model/network/step-function.ts";
 import { usersEnteringAt } from "../../model/places/moved-users.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { figureHas } from "../../result/figures/budget-figures.ts";
 import { listText } from "../../result/text/listed.ts";
 import { isWithin } from "../../scenario/names.ts";
 import type { AssumptionSource } from "./source.ts";
@@ -10,7 +10,7 @@ import type { AssumptionSource } from "./source.ts";
 export const spreadUsers: AssumptionSource = (budget, figure, { world: { params } }) => {
   const { scenario, paths } = params;
   const regions = range(scenario.regions.length);
-  if (regions.length < 3 || budgetFigure(budget.figure)?.byMinute !== true) return [];
+  if (regions.length < 3 || !figureHas(budget, "period", "minute")) return [];
   const hasChoice = (atMs: number) => regions.filter((host) => paths.gone[host]?.at(atMs) === 0).length > 1;
   const moved = scenario.regions.filter((_, home) => {
     const atHome = usersEnteringAt(params, home, home);

@@ -1,3 +1,5 @@
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { OF_REPLICAS } from "../../result/figures/figure-groups.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { doubtfulPromotions } from "../databases/promotion-rules.ts";
 import type { AssumptionSource } from "./source.ts";
@@ -8,8 +10,7 @@ const RULES = {
   lagMax: { replica: "lacks over 1 MB of its log", usual: "1MB", lenient: "none" },
 };
 
-const isOnReplication = ({ figure }: Budget): boolean =>
-  ["rpo", "lostWrites", "lag", "staleReads", "staleAge"].includes(figure);
+const isOnReplication = (budget: Budget): boolean => isOn(budget, [...OF_REPLICAS, "lost writes"]);
 
 /** Without a rule in `promotion`, any replica is promoted. With the usual rule, the database would stay down. */
 export const unrestrictedPromotion: AssumptionSource = (budget, _figure, { world, result }) =>

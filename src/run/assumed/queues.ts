@@ -1,8 +1,9 @@
 /** Assumptions about limits that Kafka and RabbitMQ have by default. None of their rules was measured. */
 
 import { max } from "d3-array";
+import { limitedQueue } from "../../result/figures/target.ts";
 import { durationText } from "../../result/number-text.ts";
-import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
+import { allowedAgeOf } from "../../scenario/budgets/allowed-age.ts";
 import { hasOwners, queuesByName, USUAL_REBALANCE_MS } from "../../scenario/parts/queues.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { clustersOf } from "../collect/collect-brokers.ts";
@@ -21,11 +22,8 @@ const UNLIMITED_PREFETCH = 2000;
 const ofMessages = (budget: Budget, run: ObservedRun): QueueBehind[] =>
   queuesBehind(budget, run).filter(({ isOfMessages }) => isOfMessages);
 
-/** The age at which a message counts against a budget on its queue [ms]; Infinity if the budget is not about time. */
-function allowedAgeMs({ figure, max: limit }: Budget, { spec }: QueueBehind): number {
-  if (figure === "wrongRecords" || figure === "count") return Number.POSITIVE_INFINITY;
-  return (figure === "queueAge" || figure === "bookLag" ? limit : spec.allowedLag) ?? 0;
-}
+const allowedAgeMs = (budget: Budget, { spec }: QueueBehind): number =>
+  allowedAgeOf(budget, spec.allowedLag ?? 0);
 
 /** With acks=all, a write waits for every in-sync replica, also for a lost one until it has left that set. */
 export const unawaitedFollower: AssumptionSource = (budget, figure, run) =>

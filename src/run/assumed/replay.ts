@@ -6,8 +6,11 @@
 import { max, range } from "d3-array";
 import { memberId } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { OF_REPLICAS } from "../../result/figures/figure-groups.ts";
 import { rateText } from "../../result/number-text.ts";
 import type { VerdictAssumption } from "../../result/schema/verdict-assumption.ts";
+import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
 import { ackTimeoutMs } from "../../scenario/databases/ack-timeout.ts";
 import { instancesHit, instancesOf, replaySlowdown } from "../../scenario/databases/instances.ts";
 import { queryKind } from "../../scenario/databases/queries.ts";
@@ -16,7 +19,7 @@ import { commitsOf } from "../../scenario/flow/operations.ts";
 import { perSetRps } from "../../scenario/flow/set-loads.ts";
 import { meanMs, timesNeeded } from "../../scenario/flow/times.ts";
 import { activeFaults } from "../../scenario/names.ts";
-import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { serviceOf } from "../../scenario/services/work.ts";
 import { hasReplicaReads } from "../../scenario/tested/database-gaps.ts";
 import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
@@ -32,17 +35,14 @@ const SLOW_FACTOR = 2;
 const oneThreadRps = (writeMs: number): number =>
   Number(Math.min(ANY_RATE_RPS, 1000 / (SLOW_FACTOR * writeMs)).toPrecision(2));
 
-type ReplayBudget = Extract<Budget, { figure: "lag" | "staleReads" | "staleAge" }>;
-
-const isOfReplay = (budget: Budget): budget is ReplayBudget =>
-  budget.figure === "lag" || budget.figure === "staleReads" || budget.figure === "staleAge";
+type ReplayBudget = BudgetOn<"replica lag" | "stale reads">;
 
 const databaseOf = (budget: ReplayBudget): string | undefined => ("of" in budget ? budget.of : undefined);
 
 /** For the databases that a scenario names. */
 export const instantReplay: AssumptionSource = (budget, figure, { world: { params }, result }) => {
   const { scenario } = params;
-  if (!isOfReplay(budget) || (budget.figure === "lag" && budget.sets !== undefined)) return [];
+  if (!isOn(budget, OF_REPLICAS) || (isOn(budget, "replica lag") && budget.sets !== undefined)) return [];
   return Object.keys(scenario.databases ?? {}).flatMap((name) => {
     const replicas = replicasWithoutRate(name, budget, scenario);
     if ((databaseOf(budget) ?? name) !== name || !coversPart(figure, name) || replicas.length === 0)
@@ -70,7 +70,8 @@ function replicasWithoutRate(name: string, budget: ReplayBudget, scenario: Scena
   return range(database.replicas.length).filter((i) => {
     const replica = database.replicas[i];
     if (replica?.applyRate !== undefined) return false;
-    if (budget.figure === "lag") return !budget.except?.includes(memberId(name, instances[i]?.name ?? ""));
+    if (isOn(budget, "replica lag"))
+      return !budget.except?.includes(memberId(name, instances[i]?.name ?? ""));
     return replica?.reads === true && isReadFromReplicas;
   });
 }
@@ -97,14 +98,14 @@ function slowestWriteMs(name: string, scenario: Scenario): number {
 export const instantSetReplay: AssumptionSource = (budget, figure, { world: { params }, result }) => {
   const { scenario } = params;
   const { mode, replicas, applyRate, legs } = scenario.sets.storage;
-  if (!isOfReplay(budget) || databaseOf(budget) !== undefined) return [];
+  if (!isOn(budget, OF_REPLICAS) || databaseOf(budget) !== undefined) return [];
   if (mode !== "leader" || replicas === 1 || applyRate !== undefined) return [];
   // The gala's replicas have an `asyncLag` for its peaks. Other sets may be MySQL, whose synchronous replicas acknowledge before they apply.
   const isLikeGala = scenario.defaults !== "neutral" && ackTimeoutMs(scenario.sets.storage) === undefined;
   if (isLikeGala) return [];
 
   const rates = Object.entries(result.series.parts.sets ?? {}).flatMap(([set, { commitsRps = [] }]) => {
-    const isExcluded = budget.figure === "lag" && budget.sets?.includes(set) === false;
+    const isExcluded = isOn(budget, "replica lag") && budget.sets?.includes(set) === false;
     return coversPart(figure, set) && !isExcluded ? commitsRps : [];
   });
   const peakRps = max(rates, Number) ?? 0;

@@ -1,3 +1,4 @@
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { type Figure, type Observation, sliceSpan } from "../../result/figures/figure.ts";
 import type { Span } from "../../result/span.ts";
 import { BEYOND } from "../../scenario/budgets/loss-rule.ts";
@@ -19,8 +20,6 @@ export interface Doubt {
   /** Set if the run needs what hardly any machine has, of a component without a limit. No component is overloaded then. */
   readonly isOfNeed?: true;
 }
-
-export type BudgetOn<Name extends Budget["figure"]> = Extract<Budget, { figure: Name }>;
 
 /** Looks for one kind of doubt about a figure that meets its budget. */
 export type Source<Of extends Budget = Budget> = (
@@ -71,7 +70,7 @@ export const withLevel = (figure: Figure, worst: (level: number) => number): Fig
 
 /** A share, rate or quantile in which some of the good requests are errors instead. */
 export function withErrors(budget: Budget, figure: Figure, errorsIn: (slice: Span) => number): Figure {
-  if (budget.figure === "latency") {
+  if (isOn(budget, "response time", "quantile")) {
     // Samples can only be added, so it takes more of them to reach the same share.
     return withBadSamples(budget, figure, (slice, samples) => {
       const errors = errorsIn(slice);

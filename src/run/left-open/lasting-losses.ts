@@ -1,15 +1,18 @@
 import { max } from "d3-array";
 import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { type Figure, unansweredIn } from "../../result/figures/figure.ts";
+import { countsErrors, endingsOf } from "../../result/figures/figure-groups.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
 import { figureText } from "../../result/text/figure-text.ts";
 import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { comparedValue, isKeptWell, isMissed } from "../budgets.ts";
+import { figuresOf } from "../observe/observe.ts";
 import { observeLatency } from "../observe/observe-latency.ts";
 import { observeRequests, type RequestBudget } from "../observe/observe-requests.ts";
-import { figuresOf, type ObservedRun } from "../observe/observed.ts";
+import type { ObservedRun } from "../observe/observed.ts";
 import { outcomesIn } from "../observe/request-outcomes.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
 import { trafficSteadySince } from "../settling/steady-span.ts";
@@ -53,9 +56,9 @@ export const lastingLosses: Source<OfRequests> = (sliced, figure, run) => {
 };
 
 function outcomeText(budget: OfRequests): string {
-  if (budget.figure === "availability")
+  if (isOn(budget, "responses", "share"))
     return budget.answers === "full" ? " complete responses" : " availability";
-  return budget.figure === "failed" || budget.figure === "refused" ? ` ${budget.figure}` : "";
+  return countsErrors(budget) ? ` ${endingsOf(budget).join()}` : "";
 }
 
 /** They count however few their samples are, because the number of losses rules chance out. */
@@ -72,7 +75,7 @@ function figuresInLast(ms: number, budget: OfRequests, run: ObservedRun): Figure
 
 /** Simulated requests that were lost, and count against a figure. Slow answers are left out, because a few slow seconds are chance. */
 function lossesIn(budget: OfRequests, figure: Figure, run: ObservedRun): number {
-  if (budget.figure === "goodput" || budget.figure === "amplification")
+  if (!countsErrors(budget) && !isOn(budget, "response time"))
     return lostIn(figure, budget, figure, run).count;
   const slices = figure.parts.flatMap(({ slices }) => slices);
   return (

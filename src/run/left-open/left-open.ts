@@ -4,7 +4,7 @@ import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { blockedClients, unsentRequests } from "./blocked-clients.ts";
 import { exceededCluster } from "./cluster.ts";
-import type { BudgetOn, Doubt, Source } from "./doubt.ts";
+import type { Doubt, Source } from "./doubt.ts";
 import { lastingLosses } from "./lasting-losses.ts";
 import { lostMajority } from "./lost-brokers.ts";
 import {
@@ -53,7 +53,7 @@ const OF_CATCHING_UP: Row<Budget> = [
 ];
 
 /** What can keep each figure from passing, although its value is within the limit. Work that is known to be lost belongs in the value. */
-const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
+const DOUBTS: { readonly [Name in Budget["figure"]]: Row<Extract<Budget, { figure: Name }>> } = {
   latency: [
     unsentRequests,
     lastingLosses,

@@ -1,8 +1,8 @@
 /** Decides which unprocessed messages could still miss a budget, and what its metric would be at worst. */
 
 import { mean } from "d3-array";
+import { limitedQueue } from "../../result/figures/target.ts";
 import type { Result } from "../../result/result.ts";
-import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { withMore } from "../../stats/log-bins.ts";

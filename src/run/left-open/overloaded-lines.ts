@@ -2,14 +2,16 @@
 
 import { sum } from "d3-array";
 import { withoutPlace } from "../../result/component-id.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import type { Span } from "../../result/span.ts";
+import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { crossingsInUse, joins, partsInUse } from "../../scenario/tested/parts-in-use.ts";
 import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { outcomesIn, stepName } from "../observe/request-outcomes.ts";
-import { type BudgetOn, type Source, withBadSamples, withErrors } from "./doubt.ts";
+import { type Source, withBadSamples, withErrors } from "./doubt.ts";
 import { requestsBehind } from "./requests-behind.ts";
 
 /** Real TCP had up to this multiple of the simulated errors, and of the median latency (docs/evidence/test-systems.md). */
@@ -52,7 +54,7 @@ export const errorsOnLines: Source = (budget, figure, run) => {
   const overload = overloadBehind(budget, figure, run);
   if (overload === undefined) return undefined;
   const { counts, steps } = requestsBehind(budget, figure, run);
-  const weight = budget.figure === "goodput" ? run.result.scale.k : 1;
+  const weight = isOn(budget, "responses", "rate") ? run.result.scale.k : 1;
   const furtherErrorsIn = (slice: Span) =>
     weight *
     Math.ceil(Math.min(overload.dropsIn(slice), (REAL_FACTOR - 1) * outcomesIn(counts, steps, slice).failed));
@@ -60,7 +62,7 @@ export const errorsOnLines: Source = (budget, figure, run) => {
 };
 
 /** Calls may take several times as long. That matters only if enough of them met the overload. */
-export const waitsOnLines: Source<BudgetOn<"latency" | "meanLatency">> = (budget, figure, run) => {
+export const waitsOnLines: Source<BudgetOn<"response time">> = (budget, figure, run) => {
   const overload = overloadBehind(budget, figure, run);
   if (overload === undefined || budget.max === undefined) return undefined;
   if (isKeptWell({ ...budget, max: budget.max / REAL_FACTOR }, figure)) return undefined;

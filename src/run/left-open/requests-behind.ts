@@ -1,4 +1,5 @@
 import type { Figure } from "../../result/figures/figure.ts";
+import { namedSteps } from "../../result/figures/target.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { usersOf } from "../observe/budget-users.ts";
 import type { ObservedRun } from "../observe/observed.ts";
@@ -7,8 +8,7 @@ import { coversPart } from "./doubt.ts";
 
 /** The steps that a figure covers, and the counts of its users. A figure of parts covers all. */
 export function requestsBehind(budget: Budget, figure: Figure, { world }: ObservedRun) {
-  const named = "step" in budget ? [budget.step] : "steps" in budget ? budget.steps : undefined;
-  const steps = stepNumbers(named ?? "whole", world);
+  const steps = stepNumbers(namedSteps(budget) ?? "whole", world);
   const users = usersOf("judge" in budget ? budget : { judge: "together" }, world);
   const isByStep = "judge" in budget && budget.judge === "eachStep";
   return {

@@ -1,9 +1,12 @@
 /** Doubts about commits of sets that need a replica in another region. The simulation does not let them wait for the line's bandwidth. */
 
 import { max, range, sum } from "d3-array";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import { durationText } from "../../result/number-text.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
-import { countsAllLostWrites } from "../../scenario/budgets/lost-writes.ts";
+import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
+import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import { commitsOfRequest } from "../../scenario/flow/commits-of-request.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
@@ -11,7 +14,7 @@ import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { outcomesIn } from "../observe/request-outcomes.ts";
 import { partsBehind, SETS } from "../parts-behind.ts";
-import { type BudgetOn, reachesEnd, type Source, withErrors, withLevel } from "./doubt.ts";
+import { reachesEnd, type Source, withErrors, withLevel } from "./doubt.ts";
 import { requestsBehind } from "./requests-behind.ts";
 
 /** Stalls of less than this share of a period do not move a metric that counts no requests. */
@@ -52,37 +55,26 @@ export const overdueCommits: Source = (budget, figure, run) => {
         sum(stalls, (stall) => (stall.commits * overlapMs(stall, slice)) / (stall.toMs - stall.fromMs)),
       ),
     );
-  switch (budget.figure) {
-    case "latency":
-    case "availability":
-    case "failed":
-    case "refused":
-      return { ...doubt, worst: withErrors(budget, figure, errorsIn) };
-    case "goodput":
-      return { ...doubt, worst: withErrors(budget, figure, (slice) => run.result.scale.k * errorsIn(slice)) };
-    case "recovery": {
-      const noticed = spans.filter(({ fromMs, toMs }) => toMs - fromMs > (1 - budget.good) * STEP_WINDOW_MS);
-      const endMs = max(noticed, ({ toMs }) => toMs) ?? 0;
-      if (isUnended) return doubt;
-      return { ...doubt, worst: withLevel(figure, (ms) => Math.max(ms, endMs - figure.fromMs)) };
-    }
-    case "rto":
-    case "lag":
-      return isUnended ? doubt : { ...doubt, worst: withLevel(figure, (ms) => ms + longestMs) };
-    // A commit that still waits is not acknowledged, so it cannot be lost.
-    case "rpo":
-    case "lostWrites":
-      return undefined;
-    default:
-      return countsAllLostWrites(budget) ||
-        (longestMs < STEP_WINDOW_MS && stalledMs < NEGLIGIBLE * (figure.toMs - figure.fromMs))
-        ? undefined
-        : doubt;
+  if (countsErrors(budget) || isOn(budget, "response time", "quantile"))
+    return { ...doubt, worst: withErrors(budget, figure, errorsIn) };
+  if (isOn(budget, "responses", "rate"))
+    return { ...doubt, worst: withErrors(budget, figure, (slice) => run.result.scale.k * errorsIn(slice)) };
+  if (isOn(budget, "responses", "duration")) {
+    const noticed = spans.filter(({ fromMs, toMs }) => toMs - fromMs > (1 - budget.good) * STEP_WINDOW_MS);
+    const endMs = max(noticed, ({ toMs }) => toMs) ?? 0;
+    return isUnended
+      ? doubt
+      : { ...doubt, worst: withLevel(figure, (ms) => Math.max(ms, endMs - figure.fromMs)) };
   }
+  if (isOn(budget, ["write outage", "replica lag"]))
+    return isUnended ? doubt : { ...doubt, worst: withLevel(figure, (ms) => ms + longestMs) };
+  const isNegligible = longestMs < STEP_WINDOW_MS && stalledMs < NEGLIGIBLE * (figure.toMs - figure.fromMs);
+  // A commit that still waits is not acknowledged, so it cannot be lost.
+  return isOnLostWrites(budget) || isNegligible ? undefined : doubt;
 };
 
 /** A latency must leave room for the waits of commits that are not overdue. */
-export const slowerCommits: Source<BudgetOn<"latency" | "meanLatency">> = (budget, figure, run) => {
+export const slowerCommits: Source<BudgetOn<"response time">> = (budget, figure, run) => {
   const waitMs =
     max(waitsBehind(budget, run), ({ shortWaitsMs }) =>
       max(shortWaitsMs.slice(Math.floor(figure.fromMs / 1000), Math.ceil(figure.toMs / 1000))),

@@ -3,10 +3,12 @@
 import { greatest } from "d3-array";
 import { NEVER } from "../../model/base/never.ts";
 import { memberId } from "../../result/component-id.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { exposedDatabases, SET_STORAGE } from "../../result/schema/exposure.ts";
 import type { Span } from "../../result/span.ts";
+import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
 import { isOnLostWrites, isOnLostWritesOfSet } from "../../scenario/budgets/lost-writes.ts";
 import { isWithin } from "../../scenario/names.ts";
 import type { Budget } from "../../scenario/scenario.ts";
@@ -15,7 +17,7 @@ import { collectDatabases } from "../databases/collect-databases.ts";
 import { databasesOf } from "../databases/database-budgets.ts";
 import { doubtfulPromotions } from "../databases/promotion-rules.ts";
 import type { ObservedRun } from "../observe/observed.ts";
-import { type BudgetOn, coversPart, type Doubt, reachesEnd, type Source, withLevel } from "./doubt.ts";
+import { coversPart, type Doubt, reachesEnd, type Source, withLevel } from "./doubt.ts";
 
 /** A replica stands still if its lag grows by more than this share of the time. */
 const STALLED = 0.8;
@@ -29,7 +31,7 @@ const stillBehind = (name: string | undefined): Doubt | undefined =>
       };
 
 /** Writes that a running replica of a named database lacks when the traffic ends. */
-export const pendingWrites: Source<BudgetOn<"lag">> = (budget, figure, run) => {
+export const pendingWrites: Source<BudgetOn<"replica lag">> = (budget, figure, run) => {
   const { of, sets, except, max = NEVER } = budget;
   if (sets !== undefined || !reachesEnd(budget, figure, run)) return undefined;
   const pending =
@@ -49,7 +51,7 @@ export const pendingWrites: Source<BudgetOn<"lag">> = (budget, figure, run) => {
 };
 
 /** A replica that is down shows no lag. If no other is left, the writes of all that time are on the primary alone. */
-export const lostReplica: Source<BudgetOn<"lag">> = (budget, figure, run) => {
+export const lostReplica: Source<BudgetOn<"replica lag">> = (budget, figure, run) => {
   const { of, sets, except, max = NEVER } = budget;
   const hasLoss = ({ withoutReplicaMs }: { withoutReplicaMs?: number | undefined }) => withoutReplicaMs;
   if (sets !== undefined || !(except || Object.values(run.result.databases ?? {}).some(hasLoss)))
@@ -70,7 +72,7 @@ export const lostReplica: Source<BudgetOn<"lag">> = (budget, figure, run) => {
   );
 };
 
-export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) => {
+export const stalledSetReplica: Source<BudgetOn<"replica lag">> = (budget, figure, run) => {
   const { series, databases = {} } = run.result;
   if (!reachesEnd(budget, figure, run)) return undefined;
   // A short drain cuts the last window off.
@@ -92,7 +94,7 @@ export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) 
   );
 };
 
-export const lostDatabase: Source<BudgetOn<"rto" | "rpo" | "lostWrites">> = (budget, _, run) => {
+export const lostDatabase: Source<BudgetOn<"write outage" | "lost writes">> = (budget, _, run) => {
   const lost = databasesOf(budget, run).find(({ isLost }) => isLost);
   return (
     lost && {
@@ -102,7 +104,7 @@ export const lostDatabase: Source<BudgetOn<"rto" | "rpo" | "lostWrites">> = (bud
   );
 };
 
-export const unendedOutage: Source<BudgetOn<"rto">> = (budget, figure, run) => {
+export const unendedOutage: Source<BudgetOn<"write outage">> = (budget, figure, run) => {
   const down = databasesOf(budget, run).find(({ isDown }) => isDown);
   if (down) return { why: `${down.name} still accepts no writes when the run ends`, about: [down.name] };
   const { of } = budget;
@@ -136,8 +138,9 @@ export const exposedWrites: Source = (budget, figure, run) => {
 /** The databases and sets with exposed writes that a budget covers. The wrong records of an item include its lost writes. */
 function exposuresOf(budget: Budget, { world, result }: ObservedRun): { name: string; exposedMs: number }[] {
   const { scenario, own } = world.params;
-  const item =
-    budget.figure === "wrongRecords" ? (own?.items.findIndex(({ name }) => name === budget.of) ?? -1) : -1;
+  const item = isOn(budget, "wrong records")
+    ? (own?.items.findIndex(({ name }) => name === budget.of) ?? -1)
+    : -1;
   const sets = world.idcs
     .flatMap(({ cells }) => cells.map(({ parts }) => parts))
     .filter(

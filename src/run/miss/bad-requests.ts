@@ -6,11 +6,13 @@
  *     2. mainSpells       picks up to three *spells*, ranges of consecutive windows, with most bad requests
  *     3. describeSpell    adds who was affected, which components were saturated, and where requests failed
  */
+
 import { greatest, sort, sum } from "d3-array";
 import { ownerOf } from "../../result/component-id.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { errorPeriodsOf } from "../../result/derived/outages.ts";
 import { type Spell, spellsOf, sumIn } from "../../result/derived/spells.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Observation } from "../../result/figures/figure.ts";
 import type { MissPeriod } from "../../result/schema/miss.ts";
 import { overlapShare, type Span } from "../../result/span.ts";
@@ -55,7 +57,7 @@ export function badRequestsOf(missed: MissedLimit, run: ObservedRun): Period[] |
 /** The time whose requests count. For a budget on recovery, it ends once the system has recovered: a later outage is no part of it. */
 function countedSpan({ budget, figure }: MissedLimit): Span {
   const observation = figure.parts[0]?.slices[0];
-  const isRecovery = budget.figure === "recovery" && observation?.kind === "level";
+  const isRecovery = isOn(budget, "responses", "duration") && observation?.kind === "level";
   const recoveredAtMs = isRecovery ? observation.atMs : undefined;
   if (recoveredAtMs === undefined) return figure;
   return { fromMs: figure.fromMs, toMs: Math.min(figure.toMs, recoveredAtMs + STEP_WINDOW_MS) };
@@ -185,11 +187,11 @@ function countRequests(budget: RequestBudget, span: Span, run: ObservedRun) {
 }
 
 /** The ratio of availability counts good requests, and other ratios count bad ones. In a histogram, latencies above `max` are bad. */
-function badAmong(observed: Observation, { figure, max = 0 }: RequestBudget): number {
+function badAmong(observed: Observation, budget: RequestBudget): number {
   if (observed.kind === "ratio")
-    return figure === "availability" ? observed.whole - observed.part : observed.part;
+    return isOn(budget, "responses") ? observed.whole - observed.part : observed.part;
   if (observed.kind === "level" || observed.samples === 0) return 0;
   const histogram = new LogBinSum(observed.binsAnOctave);
   histogram.add(observed);
-  return Math.round(observed.samples * (1 - histogram.shareUpTo(max)));
+  return Math.round(observed.samples * (1 - histogram.shareUpTo(budget.max ?? 0)));
 }

@@ -1,7 +1,8 @@
 /** The curve of a missed budget: its figure over time, which shows when the limit was exceeded. */
+
 import { greatest, max, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { highestLevel } from "../../result/figures/part-levels.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
@@ -39,8 +40,8 @@ export function curveOf(missed: MissedLimit, run: ObservedRun): MissCurve | unde
   const { budget } = missed;
   if ("slices" in budget && budget.slices !== undefined) return curveOfSlices(missed);
   if (watchedLevel(missed, run) !== undefined) return curveOfLevel(missed, run);
-  if (budget.figure === "recovery") return curveOfRecovery(missed, budget.good, run);
-  return budgetFigure(budget.figure)?.byMinute === true ? curveOfWindows(missed, run) : undefined;
+  if (isOn(budget, "responses", "duration")) return curveOfRecovery(missed, budget.good, run);
+  return figureHas(budget, "period", "minute") ? curveOfWindows(missed, run) : undefined;
 }
 
 /** A budget with `slices` has already been measured over time. */
@@ -80,7 +81,7 @@ function measureInWindows(budget: Budget, figure: Figure, run: ObservedRun) {
 
 /** The narrowest windows that have, on average, enough samples for a value that is not mere chance. */
 function windowMsOf(budget: Budget, { take, parts, fromMs, toMs }: Figure, { world }: ObservedRun): number {
-  const finestMs = budget.figure === "staleReads" ? PART_WINDOW_MS : finestWindowMs(budget, world);
+  const finestMs = figureHas(budget, "about", "requests") ? finestWindowMs(budget, world) : PART_WINDOW_MS;
   const trafficMs = Math.max(STEP_WINDOW_MS, Math.min(toMs, world.params.toMs) - fromMs);
   const slices = parts.flatMap((part) => part.slices).filter(({ kind }) => kind !== "level");
   const samples = slices.length === 0 ? Number.POSITIVE_INFINITY : sum(slices, (one) => one.samples);
@@ -120,7 +121,7 @@ function curveOfLevel(missed: MissedLimit, run: ObservedRun): MissCurve | undefi
   const level = watchedLevel(missed, run);
   const lateQueue = lateQueueOf(budget);
   const limit =
-    lateQueue === undefined || budget.figure === "bookLag"
+    lateQueue === undefined || isOn(budget, "message age")
       ? missed.limit
       : allowedLagMs(result, lateQueue).value;
   const span = familyInPeriod(budget) === undefined ? inPartWindows(figure, result.series.fromMs) : figure;

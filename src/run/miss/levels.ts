@@ -1,8 +1,11 @@
-import { highestLevel, type LevelOf, queueAgeOf } from "../../result/figures/part-levels.ts";
+import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
+import { highestLevel, type LevelOf, loadOf, queueAgeOf } from "../../result/figures/part-levels.ts";
+import { timedQueue } from "../../result/figures/target.ts";
 import type { MissPeriod } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";
+import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
 import type { Budget } from "../../scenario/scenario.ts";
-import { askedParts, levelOf } from "../observe/observe.ts";
+import { askedParts, replicaLagOf } from "../metrics/levels.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { periodMeter } from "../observe/period-levels.ts";
 
@@ -12,18 +15,12 @@ interface BudgetFigure {
 }
 
 /** The queue of a budget on late messages, whose figure only the whole run has. */
-export function lateQueueOf(budget: Budget): string | undefined {
-  switch (budget.figure) {
-    case "lateCredits":
-    case "bookLag":
-    case "moneyRight":
-      return budget.book;
-    case "lateRecords":
-    case "allRight":
-      return budget.of;
-    default:
-      return undefined;
-  }
+export const lateQueueOf = (budget: Budget): string | undefined =>
+  figureHas(budget, "period", "minute") ? undefined : timedQueue(budget);
+
+function levelOf(budget: BudgetOn<"load" | "message age" | "replica lag", "peak">): LevelOf {
+  if (isOn(budget, "load")) return loadOf(budget.of);
+  return isOn(budget, "replica lag") ? replicaLagOf(budget) : queueAgeOf(budget.queue);
 }
 
 /** The series of parts that a figure depends on, each as a part of its own; undefined if the figure is no level of parts. */
@@ -37,8 +34,7 @@ export function watchedLevel({ budget, figure }: BudgetFigure, { world }: Observ
   });
   const queue = lateQueueOf(budget);
   if (queue !== undefined) return narrowed(queueAgeOf(queue));
-  if (budget.figure !== "utilisation" && budget.figure !== "queueAge" && budget.figure !== "lag")
-    return undefined;
+  if (!isOn(budget, ["load", "message age", "replica lag"], "peak")) return undefined;
   const parts =
     budget.judge === "each"
       ? figure.parts.map(({ part }) => part)
@@ -64,7 +60,7 @@ export function worstPartOf(
   const { value = null, part } = highest(level.metrics) ?? {};
   if (value === null || part === undefined) return {};
   const { family } = level;
-  if (missed.budget.figure !== "utilisation") return { behind: { family, part, maxMs: value } };
+  if (!isOn(missed.budget, "load")) return { behind: { family, part, maxMs: value } };
   const metric = level.metrics.find((one) => highest([one])?.value === value) ?? "";
   return { full: [{ family, metric, parts: [part], of: 1, busy: value, refused: 0 }] };
 }

@@ -1,6 +1,7 @@
 import { range } from "d3-array";
 import { isMemberNamed, memberName, ownerOf } from "../../result/component-id.ts";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import type { Goal, Incident, Result } from "../../result/result.ts";
 import type { Miss, MissCurve, MissPeriod } from "../../result/schema/miss.ts";
@@ -41,7 +42,7 @@ function delaysLaggingSet(
   { when, behind }: Omit<MissPeriod, "faults">,
   { world, result }: ObservedRun,
 ): ((fault: Incident) => boolean) | undefined {
-  if (budget.figure !== "queueAge" || when === undefined || behind === undefined) return undefined;
+  if (!isOn(budget, "message age", "peak") || when === undefined || behind === undefined) return undefined;
   const { fromMs, partWindowMs, parts } = result.series;
   const span = [
     Math.floor((when.fromMs - fromMs) / partWindowMs),

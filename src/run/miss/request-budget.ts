@@ -1,14 +1,15 @@
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { segmentsOf } from "../../result/component-id.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import { hasCountedErrors } from "../../result/figures/latency-errors.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import type { ShareBudget } from "../observe/observe-requests.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
 
-export const isOfLatency = (budget: Budget): budget is LatencyBudget =>
-  budget.figure === "latency" || budget.figure === "meanLatency";
+export const isOfLatency = (budget: Budget): budget is LatencyBudget => isOn(budget, "response time");
 
 /** A budget on just the requests of one figure, without slices. Undefined for a figure that does not tell good requests from bad ones. */
 export function requestBudgetOf({
@@ -18,51 +19,18 @@ export function requestBudgetOf({
   readonly budget: Budget;
   readonly figure: Figure;
 }): ShareBudget | LatencyBudget | undefined {
-  switch (budget.figure) {
-    case "recovery": {
-      const { id, severity, confidence, steps, answers, good: min } = budget;
-      return { id, severity, confidence, steps, answers, min, figure: "availability", judge: "together" };
-    }
-    case "availability":
-    case "refused":
-    case "failed": {
-      const { slices: _, ...whole } = budget;
-      return { ...whole, ...onlyPart(budget.judge, figure) } as ShareBudget;
-    }
-    case "latency":
-    case "meanLatency": {
-      const { slices: _, ...whole } = budget;
-      return {
-        ...whole,
-        ...onlyPart(budget.judge, figure),
-        // If the figure leaves out errors, its slices must, too.
-        ...(!hasCountedErrors([figure]) && { errors: "ignore", measures: undefined }),
-      } as LatencyBudget;
-    }
-    case "goodput":
-    case "amplification":
-    case "rto":
-    case "rpo":
-    case "lostWrites":
-    case "staleReads":
-    case "staleAge":
-    case "lag":
-    case "queueAge":
-    case "lateCredits":
-    case "bookLag":
-    case "moneyRight":
-    case "lateRecords":
-    case "allRight":
-    case "wrongRecords":
-    case "soldOut":
-    case "lapsed":
-    case "ledgerError":
-    case "count":
-    case "utilisation":
-    case "timeToMask":
-    case "blastRadius":
-      return undefined;
+  if (isOn(budget, "responses", "duration")) {
+    const { id, severity, confidence, steps, answers, good: min } = budget;
+    return { id, severity, confidence, steps, answers, min, figure: "availability", judge: "together" };
   }
+  if (!countsErrors(budget) && !isOfLatency(budget)) return undefined;
+  const { slices: _, ...whole } = budget;
+  return {
+    ...whole,
+    ...onlyPart(budget.judge, figure),
+    // If the figure leaves out errors, its slices must, too.
+    ...(isOfLatency(budget) && !hasCountedErrors([figure]) && { errors: "ignore", measures: undefined }),
+  } as ShareBudget | LatencyBudget;
 }
 
 /** The keys that restrict a budget to one of the parts that it judges each. */

@@ -1,6 +1,8 @@
 /** Finds the components behind a missed budget on requests: those that were saturated, and those whose calls failed. See README.md. */
+
 import { greatest, groups, mean, range, sort, sum } from "d3-array";
 import { callEnds, placeIn, splitCall } from "../../result/component-id.ts";
+import { endingsOf } from "../../result/figures/figure-groups.ts";
 import { blockingCallees, callerOf } from "../../result/parts/bottlenecks.ts";
 import { UTILISATION_CROWDED } from "../../result/parts/headroom.ts";
 import { type PartLoad, partLoads, wasSaturated } from "../../result/parts/part-loads.ts";
@@ -243,10 +245,9 @@ function errorsByReasonOf(
   budget: ShareBudget,
   { world, result }: ObservedRun,
 ): [reason: string, count: number][] {
-  const endings = budget.figure === "availability" ? (["refused", "failed"] as const) : [budget.figure];
   const counts = new Map<string, number>();
   for (const step of stepsOf(budget, world.params.scenario))
-    for (const ending of endings)
+    for (const ending of endingsOf(budget))
       for (const [cause, count] of Object.entries(result.totals[step][ending])) {
         const reason = `${ending}.${cause}`;
         counts.set(reason, (counts.get(reason) ?? 0) + (count ?? 0));

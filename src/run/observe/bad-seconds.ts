@@ -1,10 +1,10 @@
 import type { RequestCounts } from "../../model/measure/step-counts.ts";
-import type { Budget } from "../../scenario/scenario.ts";
+import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { isBad } from "../recovery/recovered.ts";
 import { countIn, outcomesIn } from "./request-outcomes.ts";
 
-export type RecoveryBudget = Extract<Budget, { figure: "recovery" }>;
+export type RecoveryBudget = BudgetOn<"responses", "duration">;
 
 /**
  * Returns a test for consecutive seconds. A second is bad if a smaller share of its requests than `good` was answered. A single loss spoils

@@ -2,13 +2,15 @@
  * A budget on recovery limits how long the system needs to get over one fault or spike. If it recovers, and a later fault causes another
  * outage, that outage must not count against the budget. An outage without such a cause is a *relapse*, and does count.
  */
+
 import { sort } from "d3-array";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Incident } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
 import { activeActions, activeFaults, hasNoEnd } from "../../scenario/names.ts";
-import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { reachTestOf } from "../fault-reach.ts";
 import { longestPeriodMs, STRETCH_S } from "../recovery/recovered.ts";
 import type { ObservedRun } from "./observed.ts";
@@ -18,7 +20,7 @@ const GAP_MS = 1000 * STRETCH_S;
 
 /** The recovery that a budget measures. */
 interface Recovery {
-  readonly budget: Extract<Budget, { figure: "recovery" | "allRight" | "moneyRight" }>;
+  readonly budget: BudgetOn<"responses" | "late messages", "duration">;
   /** The start of the fault, or the end of the spike, from which the system recovers. */
   readonly fromMs: number;
   /** Requests and messages count from their start, which may be this long before the fault that they meet [ms]. */

@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { type Latencies, LatencyWindows } from "../../model/measure/latencies.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { histogramTimes } from "../../result/figures/histogram-times.ts";
 import type { Times } from "../../result/figures/latency-errors.ts";
 import type { Span } from "../../result/span.ts";
@@ -23,7 +24,7 @@ export function observeLatency(
   const span = inStepWindows(period);
   const slices = slicesOf(span, budget.slices?.each);
   const { losses } = measuresOf(budget, world.params.scenario);
-  const limitMs = budget.figure === "latency" ? budget.max : undefined;
+  const limitMs = isOn(budget, "response time", "quantile") ? budget.max : undefined;
   const parts = usersOf(budget, world).map(({ part, counts, latencies }) => {
     const responseTimes = isWholeRun
       ? [timesOfWholeRun(budget, latencies, world)]
@@ -36,7 +37,7 @@ export function observeLatency(
   });
   const hasErrors = parts.some((part) => part.slices.some((times) => times.unanswered !== undefined));
   return {
-    take: budget.figure === "latency" ? budget.quantile : "mean",
+    take: isOn(budget, "response time", "quantile") ? budget.quantile : "mean",
     notes: hasErrors ? { errorsCountAsMs: losses?.asMs } : {},
     span,
     parts,

@@ -14,15 +14,15 @@ import { UP } from "../../model/queues/broker-cluster.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
+import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
 import { measuresOf } from "../../scenario/budgets/measures-of.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import { settingOfQueue } from "../../scenario/parts/actions.ts";
 import { mostConsumers, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
-import type { Budget } from "../../scenario/scenario.ts";
 import { withLossAge } from "./lost-messages.ts";
 import { type BudgetMeasurements, slicesOf } from "./observed.ts";
 
-type AgeBudget = Extract<Budget, { figure: "queueAge" }>;
+type AgeBudget = BudgetOn<"message age", "peak">;
 /** The ages in one set, or in all sets together if `part` is "". */
 type Ages = BudgetMeasurements["parts"][number];
 type StoppedBook = ReturnType<typeof stoppedBooks>[number];

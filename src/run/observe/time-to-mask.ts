@@ -4,14 +4,14 @@ import { masksByHand } from "../../model/faults/actions-in-force.ts";
 import { COLUMN_OFFERED, COLUMNS } from "../../model/measure/step-counts.ts";
 import type { PlannedSet } from "../../model/parameters/plan.ts";
 import type { Span } from "../../result/span.ts";
+import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
-import type { Budget } from "../../scenario/scenario.ts";
 import { setsHitBy } from "../../scenario/services/cells.ts";
 import type { BudgetMeasurements, ObservedRun } from "./observed.ts";
 
 /** The longest time from the start of a fault with this name until a set that it hits was masked. A set that joins later counts from then. */
 export function observeTimeToMask(
-  budget: Extract<Budget, { figure: "timeToMask" }>,
+  budget: BudgetOn<"masks">,
   run: ObservedRun,
   span: Span,
 ): BudgetMeasurements {

@@ -3,17 +3,17 @@
 import { max, range, sum } from "d3-array";
 import { BACKLOGS } from "../../model/assembly/services.ts";
 import { isMemberNamed, memberId, withoutMemberName } from "../../result/component-id.ts";
+import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
+import { limitedQueue, targetOf } from "../../result/figures/target.ts";
 import { consumerRows, highestByWindow } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
-import { countsRequests } from "../../scenario/budgets/counts-requests.ts";
-import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
 import { firstRoles, instancesOf } from "../../scenario/databases/instances.ts";
 import { hasPartitions, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { serviceOf } from "../../scenario/services/work.ts";
 import { coversPart } from "../left-open/doubt.ts";
-import { askedParts } from "../observe/observe.ts";
+import { askedParts } from "../metrics/levels.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { partsBehind, SETS } from "../parts-behind.ts";
 import { emptiesInTime, isDraining } from "./draining.ts";
@@ -143,7 +143,7 @@ function areAllEmptying(
   budget: Budget,
   consumers: Consumers,
 ): boolean {
-  const ageMaxMs = consumers.canAnyHelp && budget.figure === "queueAge" ? (budget.max ?? 0) : 0;
+  const ageMaxMs = consumers.canAnyHelp && isOn(budget, "message age", "peak") ? (budget.max ?? 0) : 0;
   return instances.every(({ depth, oldestAgeMs }) => {
     const backlog = { depths: valuesIn(period, depth), ages: valuesIn(period, oldestAgeMs) };
     return isDraining(backlog) || emptiesInTime(backlog, ageMaxMs);
@@ -182,20 +182,15 @@ function hasLimitedReplication(owner: string, { databases, sets, lines }: Scenar
 
 function dependsOnReplica(budget: Budget, figure: Figure, replica: string, run: ObservedRun): boolean {
   const owner = withoutMemberName(replica);
-  switch (budget.figure) {
-    case "lag":
-      return (
-        askedParts(budget, run.world.params.scenario).includes(owner) &&
-        coversPart(figure, owner) &&
-        !budget.except?.includes(replica)
-      );
-    case "staleReads":
-      return (budget.of ?? owner) === owner && servesStaleReads(replica, run);
-    case "staleAge":
-      return servesStaleReads(replica, run);
-    default:
-      return false;
-  }
+  if (isOn(budget, "replica lag"))
+    return (
+      askedParts(budget, run.world.params.scenario).includes(owner) &&
+      coversPart(figure, owner) &&
+      !budget.except?.includes(replica)
+    );
+  const target = targetOf(budget);
+  const isOfOwner = target?.about === "database" && (target.name ?? owner) === owner;
+  return isOfOwner && isOn(budget, "stale reads") && servesStaleReads(replica, run);
 }
 
 function servesStaleReads(replica: string, { world, result }: ObservedRun): boolean {
@@ -209,7 +204,7 @@ function servesStaleReads(replica: string, { world, result }: ObservedRun): bool
 }
 
 function commitBacklogs(budget: Budget, { world, result }: ObservedRun): Backlog[] {
-  if (!("step" in budget || countsRequests(budget))) return [];
+  if (!figureHas(budget, "about", "requests")) return [];
   const parts = partsBehind(budget, world.params.scenario);
   if (parts !== "all" && !parts.has(SETS)) return [];
   return Object.entries(result.series.parts.sets ?? {}).map(([id, { commitsRps = [] }]) => {

@@ -5,8 +5,9 @@
 
 import { range } from "d3-array";
 import { longestScaledWaitMs } from "../../model/queues/scaled-backlog.ts";
+import { limitedQueue } from "../../result/figures/target.ts";
 import type { Result } from "../../result/result.ts";
-import { limitedQueue } from "../../scenario/budgets/limited-queue.ts";
+import { allowedAgeOf } from "../../scenario/budgets/allowed-age.ts";
 import { busiestSetShare } from "../../scenario/failures/sets.ts";
 import { busyPlaces, estimateLowestLoad } from "../../scenario/flow/flow.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
@@ -62,18 +63,14 @@ export function backlogUntilScaled(
 /** A run's age may differ from the estimate by this factor. */
 const ERROR = 1.25;
 
-export const isHarmless = ({ ageMs }: LaterBacklog, budget: Budget, scenario: Scenario): boolean =>
-  ERROR * ageMs <= harmlessAgeMs(budget, scenario);
+export function isHarmless({ ageMs }: LaterBacklog, budget: Budget, { queues }: Scenario): boolean {
+  const allowedLagMs = queuesByName(queues).get(limitedQueue(budget))?.allowedLag ?? queues.allowedLag;
+  return ERROR * ageMs <= allowedAgeOf(budget, allowedLagMs);
+}
 
 /** -1 if the longest wait in a run is clearly shorter than the estimate, 1 if it is clearly longer, and otherwise 0. */
 export function comparedWithRun({ ageMs }: LaterBacklog, queue: string, { books }: Result): -1 | 0 | 1 {
   const longestMs = books?.[queue]?.lagMs.max ?? 0;
   if (longestMs > ERROR * ageMs) return 1;
   return ERROR * longestMs < ageMs ? -1 : 0;
-}
-
-/** The age up to which waiting messages do not count against a budget on their queue [ms]. */
-function harmlessAgeMs(budget: Budget, { queues }: Scenario): number {
-  if (budget.figure === "queueAge" || budget.figure === "bookLag") return budget.max ?? 0;
-  return queuesByName(queues).get(limitedQueue(budget))?.allowedLag ?? queues.allowedLag;
 }

@@ -1,3 +1,4 @@
+import { figureHas } from "../../result/figures/budget-figures.ts";
 import type { Span } from "../../result/span.ts";
 import { contradiction, type Finding } from "../checks/finding.ts";
 import { faultSpan, hasNoEnd } from "../names.ts";
@@ -5,11 +6,11 @@ import { curvesOf } from "../parts/traffic.ts";
 import { drainMs } from "../patience.ts";
 import type { Budget, Scenario } from "../scenario.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../windows.ts";
-import { countsRequests } from "./counts-requests.ts";
+import type { BudgetOn } from "./budget-on.ts";
 
 const FAULT = "the name of a fault";
 
-type BudgetPeriod = NonNullable<Extract<Budget, { figure: "latency" }>["when"]>;
+type BudgetPeriod = NonNullable<BudgetOn<"response time">["when"]>;
 
 /** The period that a budget covers: by default, the whole run with its drain. Returns a finding if `when` is invalid. */
 export function budgetSpan(when: BudgetPeriod | undefined, scenario: Scenario): Span | Finding {
@@ -41,7 +42,7 @@ export function inPartWindows({ fromMs, toMs }: Span, originMs: number): Span {
 
 /** Width of the windows in which a budget's figure is measured [ms]. */
 export function measuringWindowMs(budget: Budget): number {
-  return countsRequests(budget) || "step" in budget ? STEP_WINDOW_MS : PART_WINDOW_MS;
+  return figureHas(budget, "about", "requests") ? STEP_WINDOW_MS : PART_WINDOW_MS;
 }
 
 export function inStepWindows({ fromMs, toMs }: Span): Span {

@@ -1,6 +1,9 @@
+import { figureHas } from "../../result/figures/budget-figures.ts";
 import { isLoaded } from "../../result/figures/part-levels.ts";
+import { timedQueue } from "../../result/figures/target.ts";
 import { byKind } from "../by-kind.ts";
 import type { AnyScenario, Budget } from "../scenario.ts";
+import type { BudgetOn } from "./budget-on.ts";
 
 /** The budgets of a scenario in the form that checks use. */
 export function limitsOf(scenario: AnyScenario) {
@@ -29,7 +32,7 @@ const PARTIAL = ["regions", "carriers", "sets", "parts", "except", "when", "slic
 export function figureOfEveryRun(budget: Budget): string | undefined {
   const isPartial = PARTIAL.some((key) => (budget as Record<string, unknown>)[key] !== undefined);
   // Standard figures take all users together, and the worst of all components.
-  const usualJudge = "step" in budget || "steps" in budget ? "together" : "worst";
+  const usualJudge = figureHas(budget, "about", "requests") ? "together" : "worst";
   if (isPartial || ("judge" in budget && budget.judge !== usualJudge)) return undefined;
   switch (budget.figure) {
     case "latency":
@@ -44,9 +47,11 @@ export function figureOfEveryRun(budget: Budget): string | undefined {
     case "staleReads":
       return budget.of === undefined ? "reads.stale" : undefined;
     case "lateCredits":
-      return budget.book === "wallet" ? "credits.late" : undefined;
+    case "lateRecords":
+      return timedQueue(budget) === "wallet" ? "credits.late" : undefined;
     case "moneyRight":
-      return budget.book === "wallet" ? "money.right" : undefined;
+    case "allRight":
+      return timedQueue(budget) === "wallet" ? "money.right" : undefined;
     case "ledgerError":
       return "ledger.error";
     case "utilisation":
@@ -63,7 +68,7 @@ export function figureOfEveryRun(budget: Budget): string | undefined {
   }
 }
 
-type Steps = Extract<Budget, { figure: "availability" }>["steps"];
+type Steps = BudgetOn<"responses", "share">["steps"];
 
 /** The figure's id begins with the name of the step or group of steps. */
 function ofSteps(steps: Steps, figure: string): string | undefined {

@@ -1,11 +1,15 @@
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { countsErrors, endingsOf } from "../../result/figures/figure-groups.ts";
 import type { LossRule } from "../../result/figures/measures.ts";
+import { limitedQueue } from "../../result/figures/target.ts";
 import { usersTimeout } from "../patience.ts";
 import type { Budget, Scenario } from "../scenario.ts";
 import { namesOf } from "../steps.ts";
+import type { BudgetOn } from "./budget-on.ts";
 import { budgetSpan } from "./budget-span.ts";
 
-type LatencyBudget = Extract<Budget, { figure: "latency" | "meanLatency" }>;
-type ShareBudget = Extract<Budget, { figure: "availability" | "refused" | "failed" }>;
+type LatencyBudget = BudgetOn<"response time">;
+type ShareBudget = BudgetOn<"responses" | "refusals" | "failures", "share">;
 
 /** A loss counts with at least this many times the limit. So a limit on the mean is missed if half of the requests fail. */
 export const BEYOND = 2;
@@ -22,28 +26,25 @@ export function lossRuleOf(budget: Budget, scenario: Scenario): LossRule | undef
   const others = scenario.budgets.filter(
     ({ severity }) => severity === "error" || severity === budget.severity,
   );
-  if (budget.figure === "queueAge")
+  if (isOn(budget, "message age", "peak"))
     return { kinds: others.some((other) => limitsLost(other, budget.queue)) ? [] : ["lost"], asMs: beyondMs };
-  if ((budget.figure !== "latency" && budget.figure !== "meanLatency") || budget.errors === "ignore")
-    return undefined;
-  const isLimitedBy = (figure: ShareBudget["figure"]) =>
-    others.some((other) => other.figure === figure && limitsSameRequests(other, budget, scenario));
+  if (!isOn(budget, "response time") || budget.errors === "ignore") return undefined;
+  const isLimited = (kind: "refused" | "failed") =>
+    others.some(
+      (other) =>
+        countsErrors(other) && endingsOf(other).includes(kind) && limitsSameRequests(other, budget, scenario),
+    );
   const { wifi, cellular } = usersTimeout(scenario, budget.step);
   return {
-    kinds: (["refused", "failed"] as const).filter(
-      (kind) => budget.errors === "slow" || !(isLimitedBy("availability") || isLimitedBy(kind)),
-    ),
+    kinds: (["refused", "failed"] as const).filter((kind) => budget.errors === "slow" || !isLimited(kind)),
     asMs: Math.max(wifi, cellular, beyondMs),
   };
 }
 
 /** Whether a budget covers the request type of a latency budget alone, for all its users and in the same period. */
-function limitsSameRequests(
-  { figure, max, min, when, steps, regions, carriers }: ShareBudget,
-  latency: LatencyBudget,
-  scenario: Scenario,
-): boolean {
-  const limitOnErrors = figure === "availability" ? min : max;
+function limitsSameRequests(budget: ShareBudget, latency: LatencyBudget, scenario: Scenario): boolean {
+  const { max, min, when, steps, regions, carriers } = budget;
+  const limitOnErrors = isOn(budget, "responses") ? min : max;
   if (limitOnErrors === undefined || steps === "won" || steps === "packets") return false;
   const spanOf = (period: ShareBudget["when"]) => JSON.stringify(budgetSpan(period, scenario));
   const hasAll = (wider: readonly string[] | undefined, narrower: readonly string[] | undefined) =>
@@ -58,7 +59,6 @@ function limitsSameRequests(
 
 /** Whether a budget limits the missing messages of a queue. */
 function limitsLost(budget: Budget, queue: string): boolean {
-  if (budget.max === undefined) return false;
-  if (budget.figure === "lateCredits") return budget.book === queue;
-  return (budget.figure === "lateRecords" || budget.figure === "wrongRecords") && budget.of === queue;
+  const countsMissing = isOn(budget, "late messages", "share") || isOn(budget, "wrong records");
+  return countsMissing && budget.max !== undefined && limitedQueue(budget) === queue;
 }

@@ -1,4 +1,5 @@
 import { INCREASE_LIMITS } from "../../result/compare/increase-limits.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import type { Measures } from "../../result/figures/measures.ts";
 import { byKind } from "../by-kind.ts";
 import { curvesOf } from "../parts/traffic.ts";
@@ -42,8 +43,9 @@ export function measuresOf(budget: AnyBudget, scenario: AnyScenario): Measures {
 
 /** A slice with few responses counts if enough of them are above `max`. A slice of the drain counts unless its load is below `min`. */
 function thresholdOf(budget: Budget): number | undefined {
-  if (budget.figure === "latency") return budget.slices || budget.judge === "worst" ? budget.max : undefined;
-  return budget.figure === "utilisation" && budget.slices ? budget.min : undefined;
+  if (isOn(budget, "response time", "quantile"))
+    return budget.slices || budget.judge === "worst" ? budget.max : undefined;
+  return isOn(budget, "load") && budget.slices ? budget.min : undefined;
 }
 
 function withPositions(members: readonly [string, unknown][], scenario: Scenario): Record<string, unknown> {

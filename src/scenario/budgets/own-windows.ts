@@ -1,4 +1,8 @@
 /** The periods in which a run measures budgets, and the extra windows that it records for them. */
+
+import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
+import { dependsOnBacklog } from "../../result/figures/figure-groups.ts";
+import { targetOf } from "../../result/figures/target.ts";
 import type { Span } from "../../result/span.ts";
 import type { Budget, Scenario } from "../scenario.ts";
 import { PART_WINDOW_MS } from "../windows.ts";
@@ -29,9 +33,10 @@ export const recordedFromMs = ({ family, isOfPeak, fromMs }: OwnWindows): number
 /** The family of series that is measured within a budget's `when`; undefined for other metrics, and without `when`. */
 export function familyInPeriod(budget: Budget): string | undefined {
   if (!("when" in budget) || budget.when === undefined) return undefined;
-  if (budget.figure === "utilisation" || budget.figure === "blastRadius") return budget.of;
-  if (budget.figure === "queueAge") return "queues";
-  return budget.figure === "lag" ? "replicas" : undefined;
+  const target = targetOf(budget);
+  if (target?.about === "components") return target.family;
+  if (target?.about === "messages") return "queues";
+  return isOn(budget, "replica lag") ? "replicas" : undefined;
 }
 
 /** The part of a budget's period that a run covers. */
@@ -60,9 +65,9 @@ export function ownWindowsOf(budget: Budget, run: Run): OwnWindows[] {
   const { fromMs, toMs } = spanInSeries(budget, spanInRun(budget, run), run);
   if (fromMs < run.fromMs || toMs - fromMs < PART_WINDOW_MS) return [];
   const isOffset = (atMs: number, originMs: number) => (atMs - originMs) % PART_WINDOW_MS !== 0;
-  const isOfPeak = budget.figure === "queueAge" || budget.figure === "lag";
+  const isOfPeak = dependsOnBacklog(budget);
   const isNeeded = (startMs: number) =>
-    isOffset(startMs, run.fromMs) || (budget.figure === "queueAge" && startMs > run.fromMs);
+    isOffset(startMs, run.fromMs) || (figureHas(budget, "about", "messages") && startMs > run.fromMs);
   return (isOffset(toMs, fromMs) ? [fromMs, toMs - PART_WINDOW_MS] : [fromMs])
     .filter(isNeeded)
     .map((startMs) => ({ family, isOfPeak, fromMs: startMs, toMs }));

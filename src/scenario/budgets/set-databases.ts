@@ -1,3 +1,5 @@
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { OF_FAILOVER } from "../../result/figures/figure-groups.ts";
 import { setNames } from "../names.ts";
 import type { Budget, Scenario } from "../scenario.ts";
 
@@ -6,7 +8,7 @@ export const ALL_SETS = "sets";
 
 /** The sets whose databases a budget on `rto`, `rpo` or `lostWrites` covers. A named database takes precedence over sets of that name. */
 export function setsCoveredBy(budget: Budget, scenario: Scenario): string[] {
-  if (budget.figure !== "rto" && budget.figure !== "rpo" && budget.figure !== "lostWrites") return [];
+  if (!isOn(budget, OF_FAILOVER)) return [];
   const { of } = budget;
   if (Object.hasOwn(scenario.databases ?? {}, of)) return [];
   return setNames(scenario).filter((name) => of === ALL_SETS || of === name);

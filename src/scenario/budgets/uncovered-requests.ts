@@ -1,13 +1,12 @@
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { OUTCOMES } from "../../result/figures/figure-groups.ts";
 import { listedNames } from "../checks/finding.ts";
 import type { Scenario } from "../scenario.ts";
-import { countsRequests } from "./counts-requests.ts";
 
 /** The requests whose answers these budgets demand: names, "core" or "whole". */
 export const coveredSteps = (budgets: Scenario["budgets"]): string[] =>
   budgets.flatMap((budget): readonly string[] => {
-    const isOfAnswers = budget.figure === "recovery" || budgetFigure(budget.figure)?.tells === "whether";
-    if (countsRequests(budget) && isOfAnswers) return [budget.steps].flat();
+    if (isOn(budget, OUTCOMES)) return [budget.steps].flat();
     // A request without an answer counts as too slow for a latency's `max`.
     return "clock" in budget && budget.max !== undefined && budget.errors !== "ignore" ? [budget.step] : [];
   });

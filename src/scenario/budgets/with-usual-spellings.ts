@@ -7,6 +7,7 @@
  *
  * A quantile that cannot be judged as written gets a warning, in the key `doubt`. Invalid input is left for the schema to report.
  */
+import { figuresWithKey } from "../parts/budgets.ts";
 import { childOf, locatedAt, nodeAt, type SourceNode, withValue } from "../read/located.ts";
 import { duration, isQuantity } from "../units/unit.ts";
 import {
@@ -35,7 +36,7 @@ function normalisedBudget(written: SourceNode, requests: SourceNode | undefined)
 }
 
 /** Metrics of a single request type, which take `step`. All others take `steps`. */
-const SINGLE_STEP_METRICS = ["latency", "meanLatency", "lapsed"];
+const SINGLE_STEP_METRICS = figuresWithKey("step");
 /** Names for groups of request types, which `steps` takes in place of a list. */
 const GROUPS = ["core", "won", "packets", "whole"];
 

@@ -1,4 +1,5 @@
 import { hasTrait } from "../../result/fault-traits.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { instancesHit, instancesOf } from "../databases/instances.ts";
 import { callsWithSource, queryKind } from "../databases/queries.ts";
@@ -21,7 +22,7 @@ export const checkDatabases = (scenario: Scenario): Finding[] => [
   ...checkSources(scenario),
   ...scenario.faults.flatMap((fault, i) => (fault.off ? [] : checkFault(fault, ["faults", i], scenario))),
   ...scenario.budgets.flatMap((budget, i) =>
-    budget.figure === "lag" && budget.of !== undefined && budget.sets !== undefined
+    isOn(budget, "replica lag") && budget.of !== undefined && budget.sets !== undefined
       ? contradiction(["budgets", i, "sets"], "either of or sets", [], "both")
       : [],
   ),
@@ -31,7 +32,7 @@ export const checkDatabases = (scenario: Scenario): Finding[] => [
 /** A budget on lag can leave out only replicas that exist. */
 function checkExceptions(scenario: Scenario): Finding[] {
   return scenario.budgets.flatMap((budget, i) => {
-    if (budget.figure !== "lag" || budget.except === undefined) return [];
+    if (!isOn(budget, "replica lag") || budget.except === undefined) return [];
     const names = allReplicas(scenario).map(({ name }) => name);
     return budget.except.flatMap((name, at) =>
       names.includes(name)

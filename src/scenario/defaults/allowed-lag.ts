@@ -1,5 +1,5 @@
 import { least } from "d3-array";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
 import { ALLOWED_LAG } from "../parts/queues.ts";
 import { childOf, type SourceNode } from "../read/located.ts";
 import { wordAt } from "../read/merge.ts";
@@ -13,10 +13,9 @@ export function impliedLag(tree: SourceNode, queue: string): string | undefined 
   const common = wordAt(childOf(tree, "queues") ?? tree, "allowedLag");
   const budgets = childOf(tree, "budgets");
   const ofLateness = (budgets?.kind === "list" ? budgets.items : []).filter(
-    (budget) =>
-      budgetFigure(wordAt(budget, "figure") ?? "")?.ofLateness && wordAt(budget, "severity") !== "off",
+    (budget) => figureHas(metricOf(budget), "about", "messages") && wordAt(budget, "severity") !== "off",
   );
-  if (common !== undefined || ofLateness.some((budget) => wordAt(budget, "figure") !== "queueAge"))
+  if (common !== undefined || ofLateness.some((budget) => !isOn(metricOf(budget), "message age", "peak")))
     return common;
   const ages = ofLateness.flatMap((budget) =>
     wordAt(budget, "queue") === queue ? (wordAt(budget, "max") ?? []) : [],
@@ -31,3 +30,5 @@ function msOf(text: string): number {
   const ms = duration.parse(text);
   return isQuantity(ms) ? ms : 0;
 }
+
+const metricOf = (budget: SourceNode) => ({ figure: wordAt(budget, "figure") });

@@ -1,3 +1,4 @@
+import { figuresWithKey } from "../parts/budgets.ts";
 import { childOf, keysOf, locatedAt, type SourceNode } from "../read/located.ts";
 import { wordAt } from "../read/merge.ts";
 
@@ -5,15 +6,15 @@ import { wordAt } from "../read/merge.ts";
 export const queueNames = (tree: SourceNode): string[] =>
   keysOf(childOf(tree, "queues")).filter((name) => !["allowedLag", "reconciliation"].includes(name));
 
-/** Lets `queueAge` budgets that name no queue watch the file's only queue. The schema's default is the gala's wallet, which such a file does not use. */
+/** Lets budgets that omit their `queue` watch the file's only queue. The schema's default is the gala's wallet, which such a file does not use. */
 export function withOnlyQueue(tree: SourceNode): SourceNode {
   const [queue, ...others] = queueNames(tree);
   const budgets = tree.kind === "map" ? tree.members.get("budgets") : undefined;
   if (tree.kind !== "map" || budgets?.value.kind !== "list") return tree;
   if (queue === undefined || others.length > 0 || hasPackets(tree)) return tree;
   const items = budgets.value.items.map((budget) => {
-    if (budget.kind !== "map" || wordAt(budget, "figure") !== "queueAge" || budget.members.has("queue"))
-      return budget;
+    const takesQueue = figuresWithKey("queue").includes(wordAt(budget, "figure") ?? "");
+    if (budget.kind !== "map" || !takesQueue || budget.members.has("queue")) return budget;
     const member = { keyAt: budget.at, value: locatedAt(queue, budget.at) };
     return { ...budget, members: new Map(budget.members).set("queue", member) };
   });

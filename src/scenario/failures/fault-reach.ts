@@ -1,5 +1,7 @@
 import { rollup } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { namedSteps, targetOf } from "../../result/figures/target.ts";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
 import { operationsOf } from "../flow/operations.ts";
 import { faultTarget } from "../parts/faults.ts";
@@ -58,7 +60,7 @@ function unusedNetworks(
     components?.includes(consumersName(name)),
   );
   if (queue !== undefined) return staysInSet(queue, scenario) ? ["carrier", "line"] : ["carrier"];
-  return "figure" in measured && measured.figure === "lag" ? ["carrier"] : [];
+  return "figure" in measured && isOn(measured, "replica lag") ? ["carrier"] : [];
 }
 
 /** Whether other sets take over requests that publish to a queue if a set is masked. */
@@ -82,23 +84,22 @@ export function staysInSet(name: string, { queues, services = {} }: Scenario): b
 }
 
 /** Undefined for a budget that is not about particular requests, a queue or a database. */
-function componentsOf(budget: Measured, scenario: Scenario): string[] | undefined {
-  if ("step" in budget) return [requestName(budget.step)];
-  if ("queue" in budget) return [consumersName(budget.queue)];
-  if ("database" in budget) return [budget.database];
-  if ("book" in budget) return [consumersName(budget.book)];
-  if ("steps" in budget && budget.steps !== undefined) {
-    const { steps } = budget;
-    if (typeof steps !== "string") return steps.map(requestName);
-    const covered = reportedSteps(scenario).filter(({ core }) => core || steps !== "core");
-    return covered.map(({ name }) => requestName(name));
+function componentsOf(measured: Measured, scenario: Scenario): string[] | undefined {
+  if (!("figure" in measured)) {
+    if ("step" in measured) return [requestName(measured.step)];
+    return ["queue" in measured ? consumersName(measured.queue) : measured.database];
   }
-  // For these metrics, `of` is a kind of component, and no name.
-  if (!("of" in budget) || budget.figure === "utilisation" || budget.figure === "blastRadius")
-    return undefined;
-  const { of = "" } = budget;
-  if (scenario.databases?.[of] !== undefined) return [of];
-  return queuesByName(scenario.queues).has(of) ? [consumersName(of)] : undefined;
+  const steps = namedSteps(measured);
+  if (typeof steps === "object") return steps.map(requestName);
+  if (steps !== undefined)
+    return reportedSteps(scenario).flatMap(({ name, core }) =>
+      core || steps !== "core" ? requestName(name) : [],
+    );
+  const target = targetOf(measured);
+  if (target?.about === "messages") return [consumersName(target.queue)];
+  const name = target !== undefined && "name" in target ? (target.name ?? "") : "";
+  if (scenario.databases?.[name] !== undefined) return [name];
+  return queuesByName(scenario.queues).has(name) ? [consumersName(name)] : undefined;
 }
 
 /** Undefined for a fault of a place or a network. */

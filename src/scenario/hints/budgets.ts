@@ -1,3 +1,5 @@
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { OF_FAILOVER } from "../../result/figures/figure-groups.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
 import { share } from "../units/unit.ts";
 import { cellCount } from "./cells.ts";
@@ -67,7 +69,7 @@ export const nameAsList: Translate = ({ path, value }) =>
 
 export const onlyDatabase: Translate = ({ path, beside, file }) => {
   const database = onlyOf(namesAt(file, "databases"));
-  const isOfDatabase = ["rto", "rpo", "lostWrites"].includes(wordOf(beside.figure));
+  const isOfDatabase = isOn({ figure: wordOf(beside.figure) }, OF_FAILOVER);
   return isOfDatabase && database !== undefined ? { edits: [set(path, database)] } : undefined;
 };
 

@@ -1,25 +1,26 @@
 import { sum } from "d3-array";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { durationText } from "../../result/number-text.ts";
 import { quantileText } from "../../result/text/quantile-text.ts";
+import type { BudgetOn } from "../budgets/budget-on.ts";
 import { isOfClosedClients } from "../parts/traffic.ts";
-import type { Budget, Scenario } from "../scenario.ts";
+import type { Scenario } from "../scenario.ts";
 import { NETWORK_TYPES, type Networks, networkMeanMs, networkQuantileMs } from "../users-networks.ts";
 
-type LatencyBudget = Extract<Budget, { figure: "latency" | "meanLatency" }>;
+type LatencyBudget = BudgetOn<"response time">;
 
 /** Notes on latency budgets that no servers can meet, because the users' networks alone take longer. */
 export function notesOnNetworks(scenario: Scenario): string[] {
   return scenario.budgets.flatMap((budget) => {
-    if (budget.figure !== "latency" && budget.figure !== "meanLatency") return [];
+    if (!isOn(budget, "response time")) return [];
     const { id, max, clock, severity, step } = budget;
     if (max === undefined || clock !== "client" || severity === "off" || hasNoNetwork(scenario, step))
       return [];
     const networks = networksOf(budget, scenario);
     if (sum(Object.values(networks.mix)) === 0) return [];
-    const [ms, statistic] =
-      budget.figure === "latency"
-        ? [networkQuantileMs(networks, budget.quantile), `at ${quantileText(budget.quantile)}`]
-        : [networkMeanMs(networks), "on average"];
+    const [ms, statistic] = isOn(budget, "response time", "quantile")
+      ? [networkQuantileMs(networks, budget.quantile), `at ${quantileText(budget.quantile)}`]
+      : [networkMeanMs(networks), "on average"];
     // The quantile is exact only to a millisecond.
     if (ms <= max + 1) return [];
     return (

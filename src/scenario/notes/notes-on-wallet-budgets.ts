@@ -9,7 +9,7 @@ export function notesOnWalletBudgets(scenario: Scenario, { queues }: LoadEstimat
   );
   if (!hasOnlyCustomRequests(scenario) || used.length === 0 || used.includes("wallet")) return [];
   return scenario.budgets.flatMap((budget) =>
-    budget.figure === "queueAge" && budget.queue === "wallet"
+    "queue" in budget && budget.queue === "wallet"
       ? `budget “${budget.id}” measures the default queue, wallet, which gets no messages. Set budgets.${budget.id}.queue=${used[0]}`
       : [],
   );

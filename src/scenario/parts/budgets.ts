@@ -191,84 +191,100 @@ const errors = enumLeaf(
 ).optional();
 const ofTimes = { step: stepLeaf(), clock: clockLeaf(), errors, ...inRegions, ...inTime };
 
+/** The keys of a budget that depend on its metric. */
+const OWN_KEYS = {
+  latency: {
+    ...ofTimes,
+    quantile: quantileLeaf(),
+  },
+  meanLatency: ofTimes,
+  availability: { ...ofRequests, answers: answersLeaf() },
+  refused: ofRequests,
+  failed: ofRequests,
+  goodput: ofRequests,
+  amplification: ofRequests,
+  rto: ofDatabase,
+  rpo: ofDatabase,
+  lostWrites: ofDatabase,
+  staleReads: { ...ofAnyDatabase, ...ofReaders, ...inTime },
+  staleAge: {
+    quantile: quantileLeaf(),
+  },
+  lag: { ...ofAnyDatabase, ...inSets, ...butReplicas, ...inTime },
+  queueAge: {
+    queue: queueLeaf(),
+    ...inSets,
+    ...inTime,
+  },
+  lateCredits: { book: bookLeaf() },
+  bookLag: { book: bookLeaf(), quantile: quantileLeaf() },
+  moneyRight: {
+    book: bookLeaf(),
+    fault: faultLeaf("The fault from whose start the time is measured").optional(),
+  },
+  lateRecords: {
+    of: queueOf(),
+  },
+  allRight: {
+    of: queueOf(),
+    fault: faultLeaf("The fault from whose start the time is measured").optional(),
+  },
+  wrongRecords: {
+    of: reference("record", "The item or queue whose records the budget covers"),
+  },
+  soldOut: {
+    of: reference("item", "The item that sells out"),
+  },
+  lapsed: { step: stepLeaf() },
+  ledgerError: {},
+  count: {
+    of: countLeaf(),
+  },
+  utilisation: {
+    of: enumLeaf(BUSY_FAMILIES, "Type of component that the budget covers"),
+    ...ofParts,
+    ...inTime,
+  },
+  timeToMask: { fault: faultLeaf("The fault from whose start the time is measured") },
+  blastRadius: {
+    of: enumLeaf(HURTABLE, "Type of component that the budget covers").prefault("sets"),
+    hurt: quantity(
+      share,
+      "A component counts as affected when more than this share of its calls fail",
+    ).prefault("1%"),
+    when,
+  },
+  recovery: {
+    fault: faultLeaf("The fault from whose start the time is measured").optional(),
+    phase: refersTo(
+      "round",
+      text("The spike (in `rounds` of the traffic) from whose end the time is measured"),
+    ).optional(),
+    steps: stepsLeaf(),
+    answers: answersLeaf(),
+    good: positive(share, "Availability at or above which a second counts as recovered").prefault("99.9%"),
+  },
+} satisfies Record<BudgetFigureName, z.ZodRawShape>;
+
+const FIGURES = Object.keys(OWN_KEYS) as (keyof typeof OWN_KEYS)[];
+
+/** The metrics whose budgets take a key. */
+export const figuresWithKey = (key: string): string[] => FIGURES.filter((figure) => key in OWN_KEYS[figure]);
+
+type BudgetSchema = {
+  [Name in keyof typeof OWN_KEYS]: ReturnType<typeof budget<Name, (typeof OWN_KEYS)[Name]>>;
+}[keyof typeof OWN_KEYS];
+
 /** Limits on the figures of a run: which figure, for which requests or parts, in which period, and with which confidence. */
 export const budgetsSchema = z
   .array(
-    z.discriminatedUnion("figure", [
-      budget("latency", {
-        ...ofTimes,
-        quantile: quantileLeaf(),
-      }),
-      budget("meanLatency", ofTimes),
-      budget("availability", { ...ofRequests, answers: answersLeaf() }),
-      budget("refused", ofRequests),
-      budget("failed", ofRequests),
-      budget("goodput", ofRequests),
-      budget("amplification", ofRequests),
-      budget("rto", ofDatabase),
-      budget("rpo", ofDatabase),
-      budget("lostWrites", ofDatabase),
-      budget("staleReads", { ...ofAnyDatabase, ...ofReaders, ...inTime }),
-      budget("staleAge", {
-        quantile: quantileLeaf(),
-      }),
-      budget("lag", { ...ofAnyDatabase, ...inSets, ...butReplicas, ...inTime }),
-      budget("queueAge", {
-        queue: queueLeaf(),
-        ...inSets,
-        ...inTime,
-      }),
-      budget("lateCredits", { book: bookLeaf() }),
-      budget("bookLag", { book: bookLeaf(), quantile: quantileLeaf() }),
-      budget("moneyRight", {
-        book: bookLeaf(),
-        fault: faultLeaf("The fault from whose start the time is measured").optional(),
-      }),
-      budget("lateRecords", {
-        of: queueOf(),
-      }),
-      budget("allRight", {
-        of: queueOf(),
-        fault: faultLeaf("The fault from whose start the time is measured").optional(),
-      }),
-      budget("wrongRecords", {
-        of: reference("record", "The item or queue whose records the budget covers"),
-      }),
-      budget("soldOut", {
-        of: reference("item", "The item that sells out"),
-      }),
-      budget("lapsed", { step: stepLeaf() }),
-      budget("ledgerError", {}),
-      budget("count", {
-        of: countLeaf(),
-      }),
-      budget("utilisation", {
-        of: enumLeaf(BUSY_FAMILIES, "Type of component that the budget covers"),
-        ...ofParts,
-        ...inTime,
-      }),
-      budget("timeToMask", { fault: faultLeaf("The fault from whose start the time is measured") }),
-      budget("blastRadius", {
-        of: enumLeaf(HURTABLE, "Type of component that the budget covers").prefault("sets"),
-        hurt: quantity(
-          share,
-          "A component counts as affected when more than this share of its calls fail",
-        ).prefault("1%"),
-        when,
-      }),
-      budget("recovery", {
-        fault: faultLeaf("The fault from whose start the time is measured").optional(),
-        phase: refersTo(
-          "round",
-          text("The spike (in `rounds` of the traffic) from whose end the time is measured"),
-        ).optional(),
-        steps: stepsLeaf(),
-        answers: answersLeaf(),
-        good: positive(share, "Availability at or above which a second counts as recovered").prefault(
-          "99.9%",
-        ),
-      }),
-    ]),
+    z.discriminatedUnion(
+      "figure",
+      FIGURES.map((figure) => budget(figure, OWN_KEYS[figure])) as unknown as [
+        BudgetSchema,
+        ...BudgetSchema[],
+      ],
+    ),
   )
   .max(1000)
   .prefault([]);

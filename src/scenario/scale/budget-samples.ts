@@ -1,7 +1,11 @@
 /** The coarsest scale at which a single run has enough simulated requests for its budgets. */
+
 import { min, sum } from "d3-array";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { samplesForQuantile } from "../../result/figures/figure.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import { oncePer } from "../../result/once-per.ts";
+import type { BudgetOn } from "../budgets/budget-on.ts";
 import { budgetSpan, isMisfit } from "../budgets/budget-span.ts";
 import { begunIn } from "../flow/rates.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
@@ -13,10 +17,11 @@ const QUANTILE_FACTOR = 2;
 /** A limit on errors must allow this many simulated ones in a run. Five runs without errors then prove it. */
 const ERRORS_MIN = 5;
 
-type BudgetOfRequests = Extract<Budget, { figure: "latency" | "availability" | "refused" | "failed" }>;
+type BudgetOfRequests =
+  BudgetOn<"response time", "quantile"> | BudgetOn<"responses" | "refusals" | "failures", "share">;
 
 const isOfRequests = (budget: Budget): budget is BudgetOfRequests =>
-  ["latency", "availability", "refused", "failed"].includes(budget.figure) && budget.severity !== "off";
+  (countsErrors(budget) || isOn(budget, "response time", "quantile")) && budget.severity !== "off";
 
 export const scaleForBudgets = oncePer(
   (scenario: Scenario): number =>
@@ -28,9 +33,9 @@ export const scaleForBudgets = oncePer(
 
 function samplesFor(budget: BudgetOfRequests): number {
   const { samples = 1 } = budget;
-  if (budget.figure === "latency")
+  if (isOn(budget, "response time"))
     return Math.max(samples, QUANTILE_FACTOR * samplesForQuantile(budget.quantile));
-  const allowedShare = budget.figure === "availability" ? 1 - (budget.min ?? 0) : (budget.max ?? 1);
+  const allowedShare = isOn(budget, "responses") ? 1 - (budget.min ?? 0) : (budget.max ?? 1);
   return Math.max(samples, ERRORS_MIN / allowedShare);
 }
 
@@ -54,7 +59,7 @@ function fewestRequests(scenario: Scenario, budget: BudgetOfRequests): number {
 }
 
 function typesOf({ requests = {} }: Scenario, budget: BudgetOfRequests): readonly string[] {
-  if (budget.figure === "latency") return [budget.step];
+  if (isOn(budget, "response time")) return [budget.step];
   const { steps } = budget;
   if (Array.isArray(steps)) return steps;
   return Object.entries(requests).flatMap(([type, { core }]) => (core || steps === "whole" ? type : []));

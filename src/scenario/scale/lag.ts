@@ -1,14 +1,17 @@
 /** The coarsest scales at which a budget on `lag` sees a replica fall behind. */
+
 import { sum } from "d3-array";
 import { actsOn } from "../../result/fault-traits.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import type { BudgetOn } from "../budgets/budget-on.ts";
 import { quietestSetShare } from "../failures/sets.ts";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
 import { activeFaults } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
-import type { Budget, Fault, Scenario } from "../scenario.ts";
+import type { Fault, Scenario } from "../scenario.ts";
 
-type LagBudget = Extract<Budget, { figure: "lag" }>;
+type LagBudget = BudgetOn<"replica lag">;
 
 /** Simulated writes needed within the limit. The first then comes after a tenth of the limit, on average. */
 const WRITES_MIN = 10;
@@ -16,7 +19,7 @@ const WRITES_MIN = 10;
 /** Lag counts from the first simulated write that a replica misses, so the gap between two such writes is its error. */
 export const ofLag = (scenario: Scenario): number[] =>
   scenario.budgets.flatMap((budget) => {
-    if (budget.figure !== "lag" || budget.severity === "off" || !budget.max) return [];
+    if (!isOn(budget, "replica lag") || budget.severity === "off" || !budget.max) return [];
     const limitMs = budget.max;
     const faults = activeFaults(scenario).filter(({ at }) => at < scenario.run.to);
     return faults.flatMap((fault) => {

@@ -1,8 +1,11 @@
 /** Collects the facts about a queue that its rules of scale need: the rate of messages, the time for each, and the faults and actions that affect it. */
+
 import { range, sum } from "d3-array";
 import { power } from "../../kernel/power.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
-import { limitedQueue } from "../budgets/limited-queue.ts";
+import type { Shape, Subject } from "../../result/figures/budget-figures.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { limitedQueue } from "../../result/figures/target.ts";
 import { busiestSetShare } from "../failures/sets.ts";
 import { busyPlaces, estimateLoad, type LoadEstimate, utilisationOf } from "../flow/flow.ts";
 import { messagesTo } from "../flow/operations.ts";
@@ -186,16 +189,16 @@ function hasAction(scenario: Scenario, queue: string, callee: string | undefined
   );
 }
 
-/** The budgets on a queue with one of these metrics. */
-const budgetsOn = ({ budgets }: Scenario, queue: string, ...metrics: Budget["figure"][]): Budget[] =>
-  budgets.filter((budget) => metrics.includes(budget.figure) && limitedQueue(budget) === queue);
+/** The budgets on a queue whose metrics have a subject, and perhaps a shape. */
+const budgetsOn = ({ budgets }: Scenario, queue: string, subject: Subject, shape?: Shape): Budget[] =>
+  budgets.filter((budget) => isOn(budget, subject, shape) && limitedQueue(budget) === queue);
 
 const allowedAges = (scenario: Scenario, queue: string): number[] =>
-  budgetsOn(scenario, queue, "queueAge", "bookLag").flatMap(({ max }) => max ?? []);
+  budgetsOn(scenario, queue, "message age").flatMap(({ max }) => max ?? []);
 
 const allowedMessages = (scenario: Scenario, queue: string, messages: number): number[] => [
-  ...budgetsOn(scenario, queue, "count").flatMap(({ max }) => max ?? []),
-  ...budgetsOn(scenario, queue, "lateRecords", "lateCredits").map(({ max = 1 }) => max * messages),
+  ...budgetsOn(scenario, queue, "counter").flatMap(({ max }) => max ?? []),
+  ...budgetsOn(scenario, queue, "late messages", "share").map(({ max = 1 }) => max * messages),
 ];
 
 const messagesRps = (scenario: Scenario, flow: LoadEstimate, name: string): number =>

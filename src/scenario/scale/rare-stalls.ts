@@ -1,6 +1,8 @@
 /** Rare long work, such as an export, that makes other calls wait: it takes the last free thread or connection, or blocks an event loop. */
+
 import { max, range, sum } from "d3-array";
 import { BUDGET_FIGURES } from "../../result/figures/budget-figures.ts";
+import { namedSteps } from "../../result/figures/target.ts";
 import { oncePer } from "../../result/once-per.ts";
 import { traverseCalls } from "../flow/call-graph.ts";
 import { busyCores, busyPlaces, estimateLoad, type PartLoad, rateOf } from "../flow/flow.ts";
@@ -59,7 +61,7 @@ export function mayStall(scenario: Scenario, budget: Budget): boolean {
 
 /** Undefined if the budget may depend on any service. */
 function requestsOf({ requests = {} }: Scenario, budget: Budget): readonly string[] | undefined {
-  const types = "step" in budget ? [budget.step] : "steps" in budget ? budget.steps : undefined;
+  const types = namedSteps(budget);
   return Array.isArray(types) && types.every((type) => Object.hasOwn(requests, type)) ? types : undefined;
 }
 

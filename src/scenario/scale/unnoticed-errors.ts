@@ -1,5 +1,8 @@
 /** How rough the errors of a fault may be without changing the verdict on any budget. */
+
 import { min } from "d3-array";
+import { isOn } from "../../result/figures/budget-figures.ts";
+import { countsErrors } from "../../result/figures/figure-groups.ts";
 import type { Scenario } from "../scenario.ts";
 import { NO_LIMIT } from "../units/unit.ts";
 
@@ -14,22 +17,9 @@ const PERIOD_MS = { longest: 120_000, ofWhen: 10_000 };
 
 /** The share of the requests that may fail or be slow; undefined if a few errors cannot change the budget's metric. */
 function allowedErrors(budget: Budget): number | undefined {
-  switch (budget.figure) {
-    case "availability":
-      return 1 - (budget.min ?? 1);
-    case "refused":
-    case "failed":
-      return budget.max ?? 0;
-    case "latency":
-      return 1 - budget.quantile;
-    case "meanLatency":
-    case "blastRadius":
-    case "count":
-    case "lapsed":
-      return 0;
-    default:
-      return undefined;
-  }
+  if (countsErrors(budget)) return isOn(budget, "responses") ? 1 - (budget.min ?? 1) : (budget.max ?? 0);
+  if (isOn(budget, "response time", "quantile")) return 1 - budget.quantile;
+  return isOn(budget, ["response time", "affected parts", "counter", "expired holds"]) ? 0 : undefined;
 }
 
 const judged = ({ budgets }: Scenario): Budget[] => budgets.filter(({ severity }) => severity !== "off");
@@ -49,4 +39,6 @@ export function unnoticedOutageMs(scenario: Scenario): number {
 /** The time by which the last error of a fault may come too early [ms]. */
 export const unnoticedRecoveryMs = (scenario: Scenario): number =>
   ROUGH_SHARE.ofRecovery *
-  (min(judged(scenario), ({ figure, max = 0 }) => (figure === "recovery" ? max : undefined)) ?? NO_LIMIT);
+  (min(judged(scenario), (budget) =>
+    isOn(budget, "responses", "duration") ? (budget.max ?? 0) : undefined,
+  ) ?? NO_LIMIT);

@@ -1,4 +1,5 @@
 import { memberId, ownerOf } from "../../result/component-id.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { type CallGraph, callersIn, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf, callsOfOperation, operationsOf, type WorkStep } from "../flow/operations.ts";
 import { totalOf } from "../parts/access.ts";
@@ -108,7 +109,7 @@ export function needsSets(scenario: Scenario): boolean {
     faults.some((fault) => faultTarget(fault).to === "set") ||
     budgets.some(
       (budget) =>
-        (budget.figure === "lag" && scenario.databases === undefined) ||
+        (isOn(budget, "replica lag") && scenario.databases === undefined) ||
         ("of" in budget && budget.of === "sets"),
     )
   );

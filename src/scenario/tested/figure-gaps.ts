@@ -1,3 +1,6 @@
+import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
+import { limitedQueue } from "../../result/figures/target.ts";
+import type { BudgetAbout } from "../budgets/budget-on.ts";
 import { setsCoveredBy } from "../budgets/set-databases.ts";
 import { accessToItem } from "../databases/rereads.ts";
 import { activeFaults, setNames } from "../names.ts";
@@ -29,76 +32,54 @@ import {
 import type { PartsInUse } from "./parts-in-use.ts";
 import { allCrossings, homesInUse } from "./parts-in-use.ts";
 
-/** What a file lacks if the figure of a budget cannot move in it; undefined if it can. The compiler requires a case for each figure. */
+/** What a file lacks if the figure of a budget cannot move in it; undefined if it can. Without requests, their metrics have no data. */
 export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
-  switch (budget.figure) {
-    case "rto":
-    case "rpo":
-    case "lostWrites": {
-      const sets = setsCoveredBy(budget, use.scenario);
-      if (sets.length > 0)
-        return (budget.figure === "rto" ? withoutOutageOfSets : withoutLossOfSets)(sets, use);
-      return (budget.figure === "rto" ? withoutOutageOf : withoutLossOf)(budget.of, use);
-    }
-    case "staleReads":
-      return withoutStaleReads(use, budget.of, budget.steps);
-    case "staleAge":
-      return withoutStaleReads(use);
-    case "lag":
-      return budget.sets === undefined
-        ? inAnyDatabase(use, withoutReplicasOf, withoutReplication(use), budget.of)
-        : withoutReplication(use);
-    case "count":
-      return OF_COUNTS[budget.of]?.(use);
-    case "queueAge":
-      return withoutMessages(budget.queue, use);
-    case "lateCredits":
-    case "bookLag":
-    case "moneyRight":
-      return withoutMessages(budget.book, use);
-    case "lateRecords":
-    case "allRight":
-      return withoutMessages(budget.of, use);
-    case "wrongRecords":
-    case "soldOut":
-      return Object.hasOwn(use.scenario.items ?? {}, budget.of)
-        ? gapUnless(
-            isChanged(budget.of, use),
-            `no request changes ${budget.of}`,
-            `\`write: ${budget.of}\` or \`take: ${budget.of}\` in \`does\``,
-          )
-        : withoutMessages(budget.of, use);
-    case "lapsed":
-      return gapUnless(
-        use.operations.some(({ keep }) => keep !== undefined),
-        "no request keeps a unit that is on hold",
-        "`keep` in `does`",
-      );
-    case "ledgerError":
-      return gapUnless(
-        use.hasPackets,
-        "no packet moves any money",
-        "`traffic.send` or `traffic.shake`; for your own records, use the metric `wrongRecords`",
-      );
-    case "timeToMask":
-      return withoutMask(budget.fault, use);
-    case "blastRadius":
-      return budget.of === "sets" && callsCells(use)
-        ? withoutRequestsToCells(use)
-        : withoutFamily(budget.of, use);
-    case "utilisation":
-      return withoutFamily(budget.of, use);
-    case "latency":
-    case "meanLatency":
-    case "availability":
-    case "refused":
-    case "failed":
-    case "goodput":
-    case "amplification":
-    case "recovery":
-      // Without requests these have no data.
-      return undefined;
-  }
+  if (figureHas(budget, "about", "messages")) return withoutMessages(limitedQueue(budget), use);
+  if (figureHas(budget, "about", "database")) return gapOfDatabase(budget, use);
+  if (figureHas(budget, "about", "components")) return gapOfComponents(budget, use);
+  if (figureHas(budget, "about", "records")) return gapOfRecords(budget, use);
+  if (!isOn(budget, "expired holds")) return undefined;
+  return gapUnless(
+    use.operations.some(({ keep }) => keep !== undefined),
+    "no request keeps a unit that is on hold",
+    "`keep` in `does`",
+  );
+}
+
+function gapOfDatabase(budget: BudgetAbout<"database">, use: PartsInUse): Gap | undefined {
+  if (isOn(budget, "stale reads", "share")) return withoutStaleReads(use, budget.of, budget.steps);
+  if (isOn(budget, "stale reads")) return withoutStaleReads(use);
+  if (isOn(budget, "replica lag"))
+    return budget.sets === undefined
+      ? inAnyDatabase(use, withoutReplicasOf, withoutReplication(use), budget.of)
+      : withoutReplication(use);
+  const isOfOutage = isOn(budget, "write outage");
+  const sets = setsCoveredBy(budget, use.scenario);
+  if (sets.length > 0) return (isOfOutage ? withoutOutageOfSets : withoutLossOfSets)(sets, use);
+  return (isOfOutage ? withoutOutageOf : withoutLossOf)(budget.of, use);
+}
+
+function gapOfComponents(budget: BudgetAbout<"components">, use: PartsInUse): Gap | undefined {
+  if (isOn(budget, "masks")) return withoutMask(budget.fault, use);
+  const isOfCells = isOn(budget, "affected parts") && budget.of === "sets" && callsCells(use);
+  return isOfCells ? withoutRequestsToCells(use) : withoutFamily(budget.of, use);
+}
+
+function gapOfRecords(budget: BudgetAbout<"records">, use: PartsInUse): Gap | undefined {
+  if (isOn(budget, "counter")) return OF_COUNTS[budget.of]?.(use);
+  if (isOn(budget, "money"))
+    return gapUnless(
+      use.hasPackets,
+      "no packet moves any money",
+      "`traffic.send` or `traffic.shake`; for your own records, use the metric `wrongRecords`",
+    );
+  const { of } = budget;
+  if (!Object.hasOwn(use.scenario.items ?? {}, of)) return withoutMessages(of, use);
+  return gapUnless(
+    isChanged(of, use),
+    `no request changes ${of}`,
+    `\`write: ${of}\` or \`take: ${of}\` in \`does\``,
+  );
 }
 
 const isChanged = (item: string, { operations }: PartsInUse): boolean =>

@@ -3,7 +3,7 @@
  * unconditional exact run, so only the rules of doubt protect its verdicts.
  */
 import { deviation, max, mean } from "d3-array";
-import { CLEAR_MISS_FACTOR, PEAK_METRICS } from "../../../src/analysis/check/close-verdict.ts";
+import { CLEAR_MISS_FACTOR, isRarePeak } from "../../../src/analysis/check/close-verdict.ts";
 import { isNearLimit } from "../../../src/result/figures/near-limit.ts";
 import type { Budget } from "./budgets.ts";
 import { impactsOf, MATTERS, metricOf, STANDARD_ERRORS } from "./difference.ts";
@@ -99,7 +99,7 @@ function doubtOf(
   const verdict = verdictOf(budget, limit, scaled);
   if (verdict === "miss" && Number(mean(impacts)) >= CLEAR_MISS_FACTOR * limit) return undefined;
   const { figure } = budget;
-  const impact = Number(PEAK_METRICS.includes(figure) ? max(impacts) : mean(impacts));
+  const impact = Number(isRarePeak({ figure }) ? max(impacts) : mean(impacts));
   const isTime = !isShare(budget) && figure !== "lostWrites";
   const limits = { figure, unit: isTime ? "ms" : "count", max: limit, min: null } as const;
   if (verdict !== "pass" || isNearLimit(impact, limits)) return "near its limit";

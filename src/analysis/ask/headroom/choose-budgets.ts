@@ -1,5 +1,7 @@
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { isOn } from "../../../result/figures/budget-figures.ts";
+import { countsErrors } from "../../../result/figures/figure-groups.ts";
 import type { Limit } from "../../check/limit.ts";
 import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
 import { SEEDS } from "../../search/base-run.ts";
@@ -36,7 +38,7 @@ export async function chooseBudgets(variant: Variant): Promise<BudgetChoice> {
   const missedAtLowest = lowest?.goalsThatAre("missed") ?? [];
   const alwaysMissed = missedNow.filter((budget) => missedAtLowest.includes(budget));
   const needingLoad = missedAtLowest.filter(
-    (budget) => !missedNow.includes(budget) && current.isOf("goodput", budget),
+    (budget) => !missedNow.includes(budget) && isOn(current.budgetOf(budget), "responses", "rate"),
   );
   const allBudgets = [...current.readings.keys()];
   const otherBudgets = allBudgets.filter((budget) => !alwaysMissed.includes(budget));
@@ -70,7 +72,9 @@ async function decidedByChance(
   const hasFewErrors = errors > 0 && errors < REPORTED_MIN * current.trial.k;
   if (!hasFewErrors || current.unsettled !== undefined) return [];
   const isClearlyMet = (budget: string) => current.stateOf(budget) === "kept" && !current.isClose(budget);
-  const doubtful = budgets.filter((budget) => current.isOf("availability", budget) && !isClearlyMet(budget));
+  const doubtful = budgets.filter(
+    (budget) => countsErrors(current.budgetOf(budget)) && !isClearlyMet(budget),
+  );
   if (doubtful.length === 0) return [];
 
   const lower = await runAt(variant, LOWER.load, current.seedsAtLimit);

@@ -3,6 +3,8 @@ import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import { warningText } from "../../../findings/run/caveat.ts";
 import type { LimitFinding, Tested } from "../../../findings/run/limit-text.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
+import { isOn } from "../../../result/figures/budget-figures.ts";
+import { countsErrors } from "../../../result/figures/figure-groups.ts";
 import { factorText, percentText } from "../../../result/number-text.ts";
 import { faultlessOverrides } from "../../capacity/trying.ts";
 import { OWN_RUN } from "../../search/doubts.ts";
@@ -196,7 +198,7 @@ function safeLoadCaveat({ kind, current }: LoadHeadroom, { outcome }: SafeLoad):
   // If the search has left out a budget on availability, the others may be met only because requests fail.
   const isAvailabilityMissed = outcome
     .goalsThatAre("missed")
-    .some((budget) => outcome.isOf("availability", budget));
+    .some((budget) => countsErrors(outcome.budgetOf(budget)));
   if (isAvailabilityMissed && errorRateOf(outcome) > Math.max(LOSS_SHARES.some, 2 * errorRateOf(current)))
     return `${percentText(errorRateOf(outcome), 2)} of all requests were errors`;
   if (kind === "met at highest load") return warningText(outcome.caveats);
@@ -225,7 +227,7 @@ function missedAtAnyLoad(headroom: LoadHeadroom): Tested[] {
   const missedInSearch = hasNoSafeLoad ? headroom.firstMissed : [];
   const missedNow = current.goalsThatAre("missed");
   // A lower load makes a minimum throughput harder to meet, so that budget is reported at the current load.
-  const throughput = alwaysMissed.filter((budget) => current.isOf("goodput", budget));
+  const throughput = alwaysMissed.filter((budget) => isOn(current.budgetOf(budget), "responses", "rate"));
   const onlyAtLowest = missedInSearch.filter((budget) => current.stateOf(budget) === "kept");
   const atBothLoads = [...alwaysMissed, ...missedInSearch].filter(
     (budget) => !throughput.includes(budget) && !onlyAtLowest.includes(budget),

@@ -1,10 +1,12 @@
 /** An impact is *uncovered* if users feel it but no budget limits it: for example, all budgets are met while most responses are degraded. */
+
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
+import { countsErrors } from "../../../result/figures/figure-groups.ts";
+import { limitedQueue } from "../../../result/figures/target.ts";
 import { percentText } from "../../../result/number-text.ts";
 import { listText } from "../../../result/text/listed.ts";
 import { countsRequests } from "../../../scenario/budgets/counts-requests.ts";
-import { limitedQueue } from "../../../scenario/budgets/limited-queue.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { twoDigits } from "../../search/limit/boundary.ts";
 import type { TrialOutcome } from "../../search/outcome.ts";
@@ -46,7 +48,7 @@ function failingRequestTypes({ budgets, requests = {} }: Scenario, outcome: Tria
   const types = Object.keys(requests);
   const isAvailabilityMissed = outcome
     .goalsThatAre("missed")
-    .some((budget) => outcome.isOf("availability", budget));
+    .some((budget) => countsErrors(outcome.budgetOf(budget)));
   if (types.length < 2 || isAvailabilityMissed) return [];
   return types.filter((type) => {
     const isCore = requests[type]?.core !== false;

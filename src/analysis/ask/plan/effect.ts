@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { judgesAnswers } from "../../../result/figures/figure-groups.ts";
 import { brokenGoals, reducedImpacts, type TrialOutcome } from "../../search/outcome.ts";
 
 /** A switch is worth using if it reduces an impact by at least this share. */
@@ -48,8 +49,7 @@ export function effectOf(before: TrialOutcome, after: TrialOutcome): Effect {
 
 /** Fewer late messages do not count if all unmet budgets are about requests. */
 function reducesRelevantImpact(before: TrialOutcome, after: TrialOutcome, unmet: readonly string[]): boolean {
-  const isAboutRequests = (budget: string) =>
-    before.isOf("availability", budget) || before.isOf("latency", budget);
+  const isAboutRequests = (budget: string) => judgesAnswers(before.budgetOf(budget));
   const areMessagesRelevant = unmet.length === 0 || !unmet.every(isAboutRequests);
   return reducedImpacts(before, after, WORTH).some((impact) => impact !== "late" || areMessagesRelevant);
 }

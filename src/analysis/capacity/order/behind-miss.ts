@@ -1,8 +1,10 @@
 /** What a system that is not enough waits for. Only these sizes grow after a miss. */
+
 import { max } from "d3-array";
 import { budgetOf } from "../../../findings/first-screen/budget-words.ts";
 import { lastPartWindow } from "../../../result/derived/last-window.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
+import { figureHas, isOn } from "../../../result/figures/budget-figures.ts";
 import { type Headroom, hasNoHeadroom, offeredLoad } from "../../../result/parts/headroom.ts";
 import { FULL } from "../../../result/parts/utilisation.ts";
 import { activeFaults } from "../../../scenario/names.ts";
@@ -54,7 +56,7 @@ function partsBehindGoal(outcome: Outcome, id: string | undefined): Headroom[] {
   }
 
   const goal = result.goals?.find((one) => one.id === id);
-  if (goal?.figure === "utilisation")
+  if (isOn(goal, "load"))
     return busiestOf(
       rooms.filter(({ load }) => load.kind.family === budgetOf(result, goal)?.of),
       0,
@@ -65,7 +67,7 @@ function partsBehindGoal(outcome: Outcome, id: string | undefined): Headroom[] {
   // Consumers lag if what they call is saturated.
   const callees = named.some(({ load }) => load.kind.mayLag) ? bottlenecks(FULL) : [];
   const onPath = (some: readonly Headroom[]) => some.filter(({ load }) => isOnPath(load));
-  const isOfQueue = goal !== undefined && budgetOf(result, goal)?.queue !== undefined;
+  const isOfQueue = figureHas(goal, "about", "messages");
   const waitedFor = onPath(rooms).filter(({ load }) => isOfQueue || !load.kind.mayLag);
   if (named.some((room) => hasNoHeadroom(room) || room.load.kind.mayLag))
     return [...named, ...onPath(callees)];

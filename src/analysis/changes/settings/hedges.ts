@@ -1,3 +1,4 @@
+import { isOn } from "../../../result/figures/budget-figures.ts";
 import { durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { quantileMs, timesNeeded } from "../../../scenario/flow/times.ts";
@@ -31,7 +32,7 @@ const LONG_TAIL = 5;
 
 /** Hedged calls to services with rare slow answers, for a missed goal on latency (Dean and Barroso, "The Tail at Scale", 2013). */
 export function hedges(scenario: Scenario, { goals = [] }: Result): SettingChange[] {
-  if (!goals.some(({ figure, isKept }) => figure === "latency" && isKept === false)) return [];
+  if (!goals.some((goal) => isOn(goal, "response time", "quantile") && goal.isKept === false)) return [];
   const { services = {} } = scenario;
   const timeAt = (share: number, to: string) => timesNeeded(scenario, quantileMs(share)).ofCall(to);
   return Object.entries(services).flatMap(([from, caller]) =>

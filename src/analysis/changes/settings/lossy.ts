@@ -1,10 +1,10 @@
+import { countedSteps } from "../../../result/figures/target.ts";
 import { percentText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
 import { stepsOf } from "../../../result/steps.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { listText } from "../../../result/text/listed.ts";
-import { countsRequests } from "../../../scenario/budgets/counts-requests.ts";
 import { isActiveFault } from "../../../scenario/names.ts";
 import { isOfClosedClients } from "../../../scenario/parts/traffic.ts";
 import type { Action, Budget, Scenario } from "../../../scenario/scenario.ts";
@@ -189,8 +189,7 @@ function refusableTypes(scenario: Scenario, result: Result): string[] {
 
 /** A budget that is not about requests counts as covering the core requests. */
 function typesCoveredBy(budget: Budget, { requests = {} }: Scenario): readonly string[] {
-  if ("step" in budget && typeof budget.step === "string") return [budget.step];
-  const scope = countsRequests(budget) ? budget.steps : "core";
+  const scope = countedSteps(budget) ?? "core";
   if (typeof scope === "object") return scope;
   return Object.keys(requests).filter((type) => scope === "whole" || requests[type]?.core !== false);
 }

@@ -1,5 +1,7 @@
 import { min } from "d3-array";
 import { hasTrait } from "../../../result/fault-traits.ts";
+import { isOn } from "../../../result/figures/budget-figures.ts";
+import { timedQueue } from "../../../result/figures/target.ts";
 import { durationText } from "../../../result/number-text.ts";
 import { isActiveFault } from "../../../scenario/names.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -14,7 +16,7 @@ export const shorterStops = (scenario: Scenario): SettingChange[] =>
     if (!hasTrait(fault, "stops consumers") || !isActiveFault(fault) || fault.for === undefined) return [];
     if (fault.slower !== undefined) return [];
     const allowedMs = min(scenario.budgets, (budget) =>
-      budget.figure === "queueAge" && budget.queue === fault.queue ? budget.max : undefined,
+      isOn(budget, "message age") && timedQueue(budget) === fault.queue ? budget.max : undefined,
     );
     if (allowedMs === undefined || fault.for < allowedMs) return [];
     const stopMs = allowedMs / 2;

@@ -4,6 +4,8 @@ import { min } from "d3-array";
 import { isHiddenLimit } from "../../../findings/run/shortage.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
+import { isOn } from "../../../result/figures/budget-figures.ts";
+import { OF_REPLICAS } from "../../../result/figures/figure-groups.ts";
 import { allDigitsText, durationText, percentText, rateText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import { bottlenecks } from "../../../result/parts/bottlenecks.ts";
@@ -290,8 +292,7 @@ export function replicasUnderSuspicion(
   { databases = {}, sets }: Scenario,
   { goals = [] }: Result,
 ): Suspect[] {
-  const metrics = ["lag", "staleReads", "staleAge"];
-  if (!goals.some(({ figure = "", isKept }) => !isKept && metrics.includes(figure))) return [];
+  if (!goals.some((goal) => !goal.isKept && isOn(goal, OF_REPLICAS))) return [];
   const limits = [
     { owner: "a set’s database", key: "sets.storage", limit: sets.storage.applyRate },
     ...Object.entries(databases).flatMap(([owner, { replicas }]) =>

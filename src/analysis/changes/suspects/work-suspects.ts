@@ -1,5 +1,6 @@
 import { greatest, min } from "d3-array";
 import { isBeyondItsLimit } from "../../../findings/run/slow-answers.ts";
+import { isOn } from "../../../result/figures/budget-figures.ts";
 import { durationText, percentText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { pathOfWork } from "../../../scenario/databases/queries.ts";
@@ -97,7 +98,9 @@ function tailsOfMixture(time: Time, path: string): SlowTail[] {
 
 /** External services whose mean time is within the lowest missed latency budget, but whose p99 is not. */
 function partnersWithSlowP99({ partners = {} }: Scenario, { goals = [] }: Result): Suspect[] {
-  const missedGoals = goals.filter((goal) => goal.figure === "latency" && isBeyondItsLimit(goal));
+  const missedGoals = goals.filter(
+    (goal) => isOn(goal, "response time", "quantile") && isBeyondItsLimit(goal),
+  );
   const limitMs = min(missedGoals, (goal) => goal.max);
   if (limitMs === undefined) return [];
   const suspects: Suspect[] = [];
@@ -138,7 +141,7 @@ function lowestLimitBelowWork(scenario: Scenario, { goals = [] }: Result): numbe
   const { ofWork: meanMsOf } = timesNeeded(scenario, meanMs);
   return min(scenario.budgets, (budget) => {
     const isMissed = goals.some((goal) => goal.id === budget.id && isBeyondItsLimit(goal));
-    if (budget.figure !== "latency" || !isMissed) return undefined;
+    if (!isOn(budget, "response time") || !isMissed) return undefined;
     const workMs = meanMsOf(scenario.requests?.[budget.step]?.does ?? []);
     return workMs > (budget.max ?? 0) ? budget.max : undefined;
   });

@@ -1,3 +1,4 @@
+import { isOn } from "../../../result/figures/budget-figures.ts";
 import { budgetSpan, isMisfit } from "../../../scenario/budgets/budget-span.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../../scenario/windows.ts";
 import type { LatencyGrid } from "../../measure/latencies.ts";
@@ -21,7 +22,7 @@ export function latencyGrid({
   const grid: LatencyGrid = { fromMs, client: wide(), service: wide() };
   for (const budget of scenario.budgets) {
     if (budget.severity === "off") continue;
-    if (budget.figure !== "latency" && budget.figure !== "meanLatency") continue;
+    if (!isOn(budget, "response time")) continue;
     const { when, slices } = budget;
     const span = budgetSpan(when, scenario);
     // Other budgets only need the histograms of the whole run.

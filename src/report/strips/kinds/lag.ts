@@ -11,7 +11,7 @@ import { userFacingQueues } from "../../../findings/undelivered.ts";
 import { LAG_MIN_MS } from "../../../result/derived/lag-min.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
-import { budgetFigure } from "../../../result/figures/budget-figures.ts";
+import { timedQueue } from "../../../result/figures/target.ts";
 import { allowedLagMs } from "../../../result/parts/part-loads.ts";
 import { withoutUnnamed } from "../../../result/parts/unnamed.ts";
 import type { Result } from "../../../result/result.ts";
@@ -193,9 +193,7 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
 const budgetedLagMs = (result: Result, queue: string): number =>
   Math.min(
     ...(result.goals ?? [])
-      .filter(
-        (goal) => budgetFigure(goal.figure)?.ofLateness && (budgetOf(result, goal)?.queue ?? queue) === queue,
-      )
+      .filter((goal) => timedQueue(budgetOf(result, goal)) === queue)
       .map((goal) => Math.min(LAG_MIN_MS.queue, (goal.unit === "ms" && goal.max) || Infinity)),
   );
 

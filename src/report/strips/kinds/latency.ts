@@ -4,6 +4,7 @@ import { requestNoun } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
 import { impactsOf } from "../../../findings/form/impact.ts";
 import { unansweredRequests } from "../../../result/derived/unanswered.ts";
+import { isOn } from "../../../result/figures/budget-figures.ts";
 import { answersMin } from "../../../result/measured/simulated-figure.ts";
 import type { Goal, Result, Step } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
@@ -51,7 +52,7 @@ interface Curve {
 }
 
 const latencyGoals = (result: Result): Goal[] =>
-  (result.goals ?? []).filter((goal) => ["latency", "meanLatency"].includes(goal.figure));
+  (result.goals ?? []).filter((goal) => isOn(goal, "response time"));
 
 /** Whether the run has a latency budget, or very slow responses. */
 export const needsLatency = (result: Result): boolean =>

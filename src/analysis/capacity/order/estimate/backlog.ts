@@ -3,6 +3,8 @@
 import { min } from "d3-array";
 import { longestScaledWaitMs, type ScaledConsumers } from "../../../../model/queues/scaled-backlog.ts";
 import { hasTrait } from "../../../../result/fault-traits.ts";
+import { timedQueue } from "../../../../result/figures/target.ts";
+import { allowedAgeOf } from "../../../../scenario/budgets/allowed-age.ts";
 import { estimateLoad } from "../../../../scenario/flow/flow.ts";
 import { activeFaults, periodOfFault } from "../../../../scenario/names.ts";
 import { firstConsumers, type QueueSpec, queuesByName } from "../../../../scenario/parts/queues.ts";
@@ -12,12 +14,11 @@ import type { Situation } from "./situations.ts";
 
 /** The age that a queue's required budgets allow; without any, its `allowedLag` [ms]. */
 export function allowedAgeMs({ budgets, queues }: Scenario, queue: string): number {
-  const limits = budgets.map((budget) =>
-    budget.figure === "queueAge" && budget.queue === queue && budget.severity === "error"
-      ? budget.max
-      : undefined,
+  const allowedLagMs = queuesByName(queues).get(queue)?.allowedLag ?? queues.allowedLag;
+  const required = budgets.filter(
+    (budget) => timedQueue(budget) === queue && budget.severity === "error" && budget.max !== undefined,
   );
-  return min(limits, (ms) => ms) ?? queuesByName(queues).get(queue)?.allowedLag ?? queues.allowedLag;
+  return min(required, (budget) => allowedAgeOf(budget, allowedLagMs)) ?? allowedLagMs;
 }
 
 /**

@@ -1,5 +1,7 @@
 /** How long requests wait at a busy resource, and how long budgets and timeouts let them. These are rough rules, which runs correct. */
+
 import { max, min, sum } from "d3-array";
+import { isOn } from "../../../../result/figures/budget-figures.ts";
 import { oncePer } from "../../../../result/once-per.ts";
 import { reachOfSteps, SETS } from "../../../../scenario/failures/reach.ts";
 import { operationsOf } from "../../../../scenario/flow/operations.ts";
@@ -72,7 +74,8 @@ const waitsByBudgets = oncePer(({ scenario, demands }: Situation): Map<string, A
   const reaches = reachOf(scenario);
   const usual = timesNeeded(scenario, meanMs);
   for (const budget of scenario.budgets) {
-    if (budget.figure !== "latency" || budget.severity !== "error" || budget.max === undefined) continue;
+    if (!isOn(budget, "response time", "quantile") || budget.severity !== "error" || budget.max === undefined)
+      continue;
     const { step, quantile, max: maxMs, clock } = budget;
     const { does: work = [] } = scenario.requests?.[step] ?? {};
     const { uses } = reaches.get(step) ?? {};
