@@ -23,6 +23,6 @@ export { ScenarioFault } from "./run/scenario-fault.ts";
 export type { LabScenario } from "./scenario/lab/lab-scenario.ts";
 export { type Loaded, type LoadOptions, loadAny, loadScenario, type ScenarioInput } from "./scenario/load.ts";
 export { formatProblem, type Problem } from "./scenario/problem.ts";
+export { scenarioJsonSchema } from "./scenario/reference/json-schema.ts";
 export type { Scenario } from "./scenario/scenario.ts";
-export { scenarioJsonSchema } from "./scenario/schema/json-schema.ts";
 export { scenarioTemplate } from "./scenario/write/template.ts";

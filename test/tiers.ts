@@ -272,7 +272,7 @@ const SLOW = [
   "scenario/measurements/logs",
   "scenario/measurements/round-trip/round-trip",
   "scenario/read/traffic-file",
-  "scenario/notes/traps",
+  "scenario/reasoning/notes/traps",
   "scenario/write/written",
   "analysis/sweep/examples",
   "system/theory/cores",

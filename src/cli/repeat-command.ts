@@ -1,6 +1,6 @@
 import { isAbsolute, relative, resolve } from "node:path";
 import { commandText, hongbao } from "../result/text/command-text.ts";
-import { portablePath } from "../scenario/read/portable-path.ts";
+import { portablePath } from "../scenario/text/portable-path.ts";
 import { STDIN } from "./files/standard-input.ts";
 import { statedFlags } from "./options/window-options.ts";
 

@@ -8,15 +8,15 @@ import { ScenarioFault } from "../run/scenario-fault.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
 import { loadAny, type ScenarioInput, type ScenarioSource } from "../scenario/load.ts";
 import { formatProblem } from "../scenario/problem.ts";
-import { placeOf } from "../scenario/read/located.ts";
-import { statesScale } from "../scenario/scale/chosen-scale.ts";
+import { statesScale } from "../scenario/reasoning/scale/chosen-scale.ts";
 import {
   type Scale,
   type ScaledCommand,
   type ScaleRequest,
   scaleFor,
-} from "../scenario/scale/command-scale.ts";
+} from "../scenario/reasoning/scale/command-scale.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
+import { placeOf } from "../scenario/text/located.ts";
 import { scale } from "../scenario/units/unit.ts";
 import { refuseOptions } from "./command.ts";
 import { InputError } from "./input-error.ts";

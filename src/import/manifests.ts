@@ -2,9 +2,9 @@ import { basename, dirname, extname, resolve } from "node:path";
 import { type Document, isMap, parseAllDocuments, visit } from "yaml";
 import { isJsonRecord } from "../result/resolved.ts";
 import { InputError } from "../scenario/input-error.ts";
-import { syntaxErrorText } from "../scenario/read/foreign-yaml.ts";
-import { withPlainBlanks } from "../scenario/read/odd-text.ts";
-import { depthOf } from "../scenario/read/yaml-depth.ts";
+import { syntaxErrorText } from "../scenario/text/foreign-yaml.ts";
+import { withPlainBlanks } from "../scenario/text/odd-text.ts";
+import { depthOf } from "../scenario/text/yaml-depth.ts";
 
 /** An object of Kubernetes, as `kubectl get -o yaml` or `helm template` prints it. */
 export interface Manifest {

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
 import { segmentsOf } from "../result/component-id.ts";
-import { definedQueues } from "../scenario/flow/work-loads.ts";
 import {
   type ConsumerScaling,
   firstConsumers,
   type QueueSpec,
   queueCount,
 } from "../scenario/parts/queues.ts";
+import { definedQueues } from "../scenario/reasoning/flow/work-loads.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { NO_LIMIT } from "../scenario/units/unit.ts";
 import { scenarioName } from "./model.ts";

@@ -3,7 +3,7 @@ import { dirname, join, relative, resolve } from "node:path";
 import { parse } from "yaml";
 import { commandText } from "../result/text/command-text.ts";
 import { InputError } from "../scenario/input-error.ts";
-import { portablePath } from "../scenario/read/portable-path.ts";
+import { portablePath } from "../scenario/text/portable-path.ts";
 
 const KUSTOMIZATION = /(?:^|[\\/])kustomization(?:\.ya?ml)?$/i;
 const CHART = /(?:^|[\\/])Chart\.ya?ml$/;

@@ -3,16 +3,16 @@ import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import { calleeOf } from "../result/component-id.ts";
 import { type PartLoad, partLoads, wasSaturated } from "../result/parts/part-loads.ts";
 import type { Incident, Result } from "../result/result.ts";
+import { faultTarget } from "../scenario/parts/faults.ts";
 import {
   canReach,
   hasMovablePublishers,
   type Measured,
   staysInSet,
-} from "../scenario/failures/fault-reach.ts";
-import { faultTarget } from "../scenario/parts/faults.ts";
+} from "../scenario/reasoning/failures/fault-reach.ts";
+import { gapOfFault } from "../scenario/reasoning/tested/fault-gaps.ts";
+import { partsInUse } from "../scenario/reasoning/tested/parts-in-use.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
-import { gapOfFault } from "../scenario/tested/fault-gaps.ts";
-import { partsInUse } from "../scenario/tested/parts-in-use.ts";
 
 /** Kinds of components that all requests share. Once one is saturated, a fault of any request can affect the others. */
 const SHARED_FAMILIES = ["carriers", "clusters", "lines"];

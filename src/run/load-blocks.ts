@@ -6,8 +6,8 @@ import { maxSeedDifference } from "../result/derived/significance.ts";
 import { type PartLoad, partLoads, UTILISATION_BUSY, wasSaturated } from "../result/parts/part-loads.ts";
 import type { Result } from "../result/result.ts";
 import { usedSteps } from "../result/steps.ts";
-import { estimateLoad, utilisationOf } from "../scenario/flow/flow.ts";
-import { shardLoads } from "../scenario/flow/shard-loads.ts";
+import { estimateLoad, utilisationOf } from "../scenario/reasoning/flow/flow.ts";
+import { shardLoads } from "../scenario/reasoning/flow/shard-loads.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 
 /** Traffic that is higher by up to this share, apart from chance, is the same load. */

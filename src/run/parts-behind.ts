@@ -1,6 +1,6 @@
 import { countedSteps } from "../result/figures/target.ts";
-import { callsOf, operationsOf } from "../scenario/flow/operations.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
+import { callsOf, operationsOf } from "../scenario/services/operations.ts";
 import { asksSet, listsOf, partsMet, serviceOf } from "../scenario/services/work.ts";
 
 /** Stands for all sets among the names of services and partners. */

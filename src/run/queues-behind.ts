@@ -1,9 +1,9 @@
 import type { Figure } from "../result/figures/figure.ts";
 import { countedSteps, limitedQueue } from "../result/figures/target.ts";
 import type { Span } from "../result/span.ts";
-import { queueName, reachOfSteps } from "../scenario/failures/reach.ts";
 import { isWithin } from "../scenario/names.ts";
 import { isBuiltIn, type QueueSpec, queuesByName } from "../scenario/parts/queues.ts";
+import { queueName, reachOfSteps } from "../scenario/reasoning/failures/reach.ts";
 import type { Budget } from "../scenario/scenario.ts";
 import type { ObservedRun } from "./observe/observed.ts";
 import { stepName, stepNumbers } from "./observe/request-outcomes.ts";

@@ -4,7 +4,7 @@ import type { Result, Step, TimelineEvent } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { activeActions } from "../scenario/names.ts";
 import { namedSetting } from "../scenario/parts/actions.ts";
-import { stepsOfRung } from "../scenario/rungs.ts";
+import { stepsOfRung } from "../scenario/reasoning/failures/reach.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { LoadBlocks } from "./load-blocks.ts";
 

@@ -2,9 +2,9 @@ import { greatest } from "d3-array";
 import { SLOTS_MAX } from "../model/base/request-table.ts";
 import type { WorldOptions } from "../model/world.ts";
 import { countText, rateText } from "../result/number-text.ts";
-import { peakRps } from "../scenario/checks/traffic.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { peakRps } from "../scenario/traffic-outline.ts";
 import { ScenarioFault } from "./scenario-fault.ts";
 
 /** The scale in the advice leaves about this many simulated requests a second. */

@@ -1,6 +1,6 @@
-import type { SourceNode } from "./read/located.ts";
-import { wordAt } from "./read/merge.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
+import { wordAt } from "./schema/merge.ts";
+import type { SourceNode } from "./text/located.ts";
 
 type Kind = "architecture" | "lab";
 

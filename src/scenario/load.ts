@@ -1,18 +1,18 @@
 import { architectureOf } from "./by-kind.ts";
+import { checkTree, clockOf, findingProblem, schemaOf } from "./checks/check-tree.ts";
 import { withDefaults } from "./defaults/defaults.ts";
 import { withHints } from "./hints/with-hints.ts";
 import { firstOfEach, type Problem, sortProblems } from "./problem.ts";
 import { type DerivedValues, withDataFiles } from "./read/data-files.ts";
-import { withDoubts } from "./read/doubts.ts";
 import { readExtended } from "./read/extend.ts";
 import { FilesRead } from "./read/files-read.ts";
-import type { SourceNode } from "./read/located.ts";
 import { withOverrides } from "./read/overrides.ts";
 import type { FileUse } from "./read/reading.ts";
 import { withReplaceHints } from "./read/replace.ts";
-import { doubtsOnUpdates } from "./read/replaced-updates.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
-import { checkTree, clockOf, findingProblem, schemaOf } from "./schema/check-tree.ts";
+import { withDoubts } from "./text/doubts.ts";
+import type { SourceNode } from "./text/located.ts";
+import { doubtsOnUpdates } from "./text/replaced-updates.ts";
 
 /** The source of a scenario: a file, or a text with a name for messages, whose folder is where `extends` looks. */
 export type ScenarioInput = ({ file: string } | { text: string | Buffer; name: string }) & {

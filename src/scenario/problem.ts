@@ -1,5 +1,4 @@
 import type { z } from "zod";
-import type { Edit } from "./hints/edit.ts";
 
 /** An error in the input, as data. `formatProblem` turns it into a message. */
 export interface Problem {
@@ -143,3 +142,11 @@ export function addProblem(sink: Sink, input: unknown, complaint: Complaint, pat
 export function complaintOf(params: unknown): Complaint | undefined {
   return (params as { complaint?: Complaint } | undefined)?.complaint;
 }
+
+/** Keys, and places in lists, from the top of the file to a value. */
+export type Path = readonly (string | number)[];
+
+/** A change of a scenario file: a new value, a new last element of a list, or the removal of a key. */
+export type Edit =
+  | { readonly kind: "set" | "add"; readonly path: Path; readonly value: unknown }
+  | { readonly kind: "remove"; readonly path: Path };

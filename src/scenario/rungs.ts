@@ -1,11 +1,9 @@
 import { memberId } from "../result/component-id.ts";
-import type { Result, Step } from "../result/result.ts";
-import { customStep } from "../result/steps.ts";
-import { reachOfSteps } from "./failures/reach.ts";
-import { callsOf, hasCalls, type WorkStep } from "./flow/operations.ts";
+import type { Result } from "../result/result.ts";
 import { GIVES } from "./parts/ladder.ts";
 import { queuesByName } from "./parts/queues.ts";
 import type { Scenario } from "./scenario.ts";
+import { callsOf, hasCalls, type WorkStep } from "./services/operations.ts";
 import { listsOf, serviceOf } from "./services/work.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
 
@@ -93,16 +91,4 @@ export function withoutPartsGivenUp(scenario: Scenario, run?: Pick<Result, "ladd
   for (const { step } of rungs.flatMap((rung) => planOfRung(rung, lighter).parts))
     Object.assign(step, { share: 0 });
   return lighter;
-}
-
-/** The request types whose responses a rung can degrade. */
-export function stepsOfRung(rung: Rung, scenario: Scenario): Step[] {
-  const { parts, isBuiltIn } = planOfRung(rung, scenario);
-  return [...reachOfSteps(scenario)].flatMap(([name, { uses }]) => {
-    const work = scenario.requests?.[name]?.does;
-    const hasPart = parts.some(({ service, step }) =>
-      service === undefined ? work?.some((one) => one === step) : uses.has(service),
-    );
-    return hasPart || (isBuiltIn && work === undefined) ? customStep(name) : [];
-  });
 }

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { KeyOrder } from "../result/key-order.ts";
-import { DEFAULTS } from "./defaults/defaults.ts";
+
 import { type LabScenario, labSchema } from "./lab/lab-scenario.ts";
 import { accessSchema } from "./parts/access.ts";
 import { actionsSchema, switchesSchema } from "./parts/actions.ts";
@@ -124,3 +124,6 @@ export type Switch = NonNullable<Scenario["switches"]>[number];
 /** A limit on a figure, discriminated by `figure`. */
 export type Budget = Scenario["budgets"][number];
 export type { TrafficCurve } from "./parts/traffic.ts";
+
+/** The values of `defaults`, which sets the meaning of omitted keys. */
+export const DEFAULTS = ["gala", "neutral"] as const;

@@ -8,7 +8,7 @@ import { main } from "../../src/cli/main.ts";
 import { tables } from "../../src/result/csv/tables.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import type { Result } from "../../src/result/result.ts";
-import { tooCoarseText } from "../../src/scenario/scale/scale-notes.ts";
+import { tooCoarseText } from "../../src/scenario/reasoning/scale/scale-notes.ts";
 import { scenarioTemplate } from "../../src/scenario/write/template.ts";
 import { ROOT } from "../house/sources.ts";
 import { IS_LINUX } from "../platform.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
-import { scenarioJsonSchema } from "../../src/scenario/schema/json-schema.ts";
+import { scenarioJsonSchema } from "../../src/scenario/reference/json-schema.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 async function schema(...words: string[]): Promise<Record<string, unknown>> {

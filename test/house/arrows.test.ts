@@ -142,6 +142,9 @@ const MUTUAL_IN_MODEL = [
   "requests and sets",
 ];
 
+/** The folders of src/scenario that describe the components of a system. These refer to each other, and so do their folders. */
+const MUTUAL_IN_SCENARIO = ["databases", "places", "services"];
+
 /** The column at which the diagram's explanations begin. */
 const WORDS_FROM = 33;
 
@@ -173,15 +176,34 @@ test("a folder imports only the folders in its list", () => {
 });
 
 test("a folder imports only from layers below its own in the diagram of ARCHITECTURE.md", () => {
-  const page = readFileSync(join(ROOT, "docs/ARCHITECTURE.md"), "utf8");
-  const lines = (/```text\n(cli [\s\S]*?)```/.exec(page)?.[1] ?? "").trimEnd().split("\n").reverse();
   const folders = Object.keys(MAY_IMPORT).filter((name) => name !== "index.ts");
-  const layers = lines.map((line) => line.slice(0, WORDS_FROM).trim().split(/\s+/));
+  const layers = layersIn("docs/ARCHITECTURE.md", "cli");
   expect(layers.flat().sort()).toEqual(folders.sort());
   const layerOf = (folder: string) => layers.findIndex((layer) => layer.includes(folder));
   const upwards = imports.filter(
     ({ from, to }) => from !== to && folders.includes(from) && layerOf(to) >= layerOf(from),
   );
+  expect(upwards.map(({ file, imported }) => `${file} imports ${imported}`)).toEqual([]);
+});
+
+test("a folder of src/scenario imports only from layers below its own in the diagram of its README", () => {
+  const layers = layersIn("src/scenario/README.md", "write");
+  // The files directly in src/scenario are in the layer of the components. Each layer may use those that import nothing above it.
+  const folderIn = (path: string) => /^src\/scenario\/((?:reasoning\/)?[^/]+(?=\/)|load\.ts)/.exec(path)?.[1];
+  const layerOf = (folder = "services") => layers.findIndex((layer) => layer.includes(folder));
+  const folders = new Set(source.flatMap(({ path }) => folderIn(path) ?? []));
+  expect(layers.flat().sort()).toEqual([...folders].sort());
+
+  const inside = imports.filter((one) => one.from === "scenario" && one.to === "scenario");
+  const foldersBehind = (path: string): string[] =>
+    [
+      folderIn(path) ?? inside.flatMap((one) => (one.file === path ? foldersBehind(one.imported) : [])),
+    ].flat();
+  const upwards = inside.filter(({ file, imported }) => {
+    const from = folderIn(file) ?? "services";
+    const isBeside = (to: string) => [from, to].every((folder) => MUTUAL_IN_SCENARIO.includes(folder));
+    return foldersBehind(imported).some((to) => to !== from && !isBeside(to) && layerOf(to) >= layerOf(from));
+  });
   expect(upwards.map(({ file, imported }) => `${file} imports ${imported}`)).toEqual([]);
 });
 
@@ -240,6 +262,15 @@ test("the arrows are read from imports of every form", () => {
     "cli false",
   ]);
 });
+
+/** The layers of a page's diagram, from the lowest. @param top the first word of the diagram */
+function layersIn(page: string, top: string): string[][] {
+  const diagram = new RegExp(`\`\`\`text\\n(${top} [^\`]*)\`\`\``).exec(
+    readFileSync(join(ROOT, page), "utf8"),
+  );
+  const lines = (diagram?.[1] ?? "").trimEnd().split("\n").reverse();
+  return lines.map((line) => line.slice(0, WORDS_FROM).trim().split(/\s+/));
+}
 
 /** The pairs of folders directly in `parent` that import each other, as "a and b", sorted. */
 function mutualPairs(parent: string): string[] {

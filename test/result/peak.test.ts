@@ -6,7 +6,7 @@ import type { Result } from "../../src/result/result.ts";
 import { customStep } from "../../src/result/steps.ts";
 import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
-import { offeredLoad } from "../../src/scenario/checks/traffic.ts";
+import { offeredLoad } from "../../src/scenario/traffic-outline.ts";
 import { stored } from "../findings/stored.ts";
 import { resultOf } from "../system/cases/small-result.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadScenario } from "../../src/scenario/load.ts";
-import { notesOn } from "../../src/scenario/notes/notes.ts";
+import { notesOn } from "../../src/scenario/reasoning/notes/notes.ts";
 
 /** A minute of requests that a service, a partner or a queue handles. */
 const systemWith = (rate: string, request: string, parts: string) => `

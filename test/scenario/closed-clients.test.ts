@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { retriesOf, timeoutOf } from "../../src/scenario/patience.ts";
+import { notesOn } from "../../src/scenario/reasoning/notes/notes.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
 
 const LOAD_TEST = `

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { billLines } from "../../src/result/schema/bill.ts";
 import { simulationHash } from "../../src/result/simulation-hash.ts";
 import { loadAny } from "../../src/scenario/load.ts";
-import { notesOn } from "../../src/scenario/notes/notes.ts";
-import { addedCost, billOf, serverPriceOf } from "../../src/scenario/parameters/bill.ts";
-import { extraCost, sizeParametersOf } from "../../src/scenario/parameters/levers.ts";
+import { notesOn } from "../../src/scenario/reasoning/notes/notes.ts";
+import { addedCost, billOf, serverPriceOf } from "../../src/scenario/reasoning/parameters/bill.ts";
+import { extraCost, sizeParametersOf } from "../../src/scenario/reasoning/parameters/levers.ts";
 import { load, messages, small } from "./small.ts";
 
 const LAYOUT = `regions: [{id: a, users: 60%, campuses: [a1]}, {id: b, users: 40%, campuses: [b1]}]

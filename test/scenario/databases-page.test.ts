@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { run } from "../../src/run/run.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
-import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
+import { notesOn } from "../../src/scenario/reasoning/notes/notes.ts";
 import { blocksOf, filesOf, textOf } from "../manual/pages.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
 

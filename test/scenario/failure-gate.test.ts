@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { simulationHash } from "../../src/result/simulation-hash.ts";
-import { requiredFailures } from "../../src/scenario/failures/required.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
+import { requiredFailures } from "../../src/scenario/reasoning/failures/required.ts";
 
 const load = (...set: string[]) => loadScenario({ file: "scenarios/start/card-payments.yaml" }, { set });
 

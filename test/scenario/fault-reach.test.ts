@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { canReach } from "../../src/scenario/failures/fault-reach.ts";
+import { canReach } from "../../src/scenario/reasoning/failures/fault-reach.ts";
 import { load } from "./small.ts";
 
 /** Four request types that share nothing, each with a fault and a budget of its name. */

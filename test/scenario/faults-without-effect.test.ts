@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { activeFaults } from "../../src/scenario/names.ts";
-import { untestedIn } from "../../src/scenario/tested/untested.ts";
+import { untestedIn } from "../../src/scenario/reasoning/tested/untested.ts";
 import { web } from "./web.ts";
 
 test.each([true, false])("a fault of strength 0 is active only if it freezes servers: %s", (isFrozen) => {

@@ -2,8 +2,8 @@ import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { loadAny, loadScenario } from "../../src/scenario/load.ts";
 import { setNames } from "../../src/scenario/names.ts";
-import { referenceScenario } from "../../src/scenario/parameters/assumptions.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
+import { referenceScenario } from "../../src/scenario/reasoning/parameters/assumptions.ts";
 
 function gala() {
   const loaded = loadScenario({ file: "scenarios/spring-festival-2015.yaml" });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { overloadMessage } from "../../src/run/settling/overload.ts";
-import { allFailures, failuresNamed } from "../../src/scenario/failures/catalogue.ts";
-import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { campusesOfSets } from "../../src/scenario/places/locations.ts";
-import { scaleLimits } from "../../src/scenario/scale/scale-notes.ts";
+import { allFailures, failuresNamed } from "../../src/scenario/reasoning/failures/catalogue.ts";
+import { notesOn } from "../../src/scenario/reasoning/notes/notes.ts";
+import { scaleLimits } from "../../src/scenario/reasoning/scale/scale-notes.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
 
 const SHOP = `version: 1

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { notesOn } from "../../src/scenario/notes/notes.ts";
+import { notesOn } from "../../src/scenario/reasoning/notes/notes.ts";
 import { steady, system } from "../analysis/ask/small-system.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { why } from "../../src/analysis/causes/find-causes.ts";
 import { RandomStream } from "../../src/kernel/random.ts";
-import { type NumberParameter, numberParametersOf } from "../../src/scenario/parameters/dials.ts";
+import { type NumberParameter, numberParametersOf } from "../../src/scenario/reasoning/parameters/dials.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { asked } from "../analysis/ask/asked.ts";
 import { madeUpTrials } from "../analysis/ask/made-up.ts";

@@ -2,8 +2,8 @@ import { judgementOf } from "../../findings/judgement.ts";
 import type { Result } from "../../result/result.ts";
 import { run } from "../../run/run.ts";
 import type { RunOptions } from "../../run/run-options.ts";
+import { workRangeOf } from "../../scenario/reasoning/flow/work-range.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { workRangeOf } from "../../scenario/services/work-range.ts";
 
 /**
  * Simulates a scenario. If measurements do not tell exactly how much work its requests are, it also simulates the least and the most work.

@@ -1,6 +1,6 @@
 import type { Overrides } from "../../result/override-path.ts";
 import { pathOf } from "../../result/override-path.ts";
-import { type NumberParameter, numberParametersOf } from "../../scenario/parameters/dials.ts";
+import { type NumberParameter, numberParametersOf } from "../../scenario/reasoning/parameters/dials.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { SEEDS } from "../search/base-run.ts";

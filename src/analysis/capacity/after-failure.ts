@@ -3,7 +3,7 @@ import { seedsOf } from "../../result/seeds.ts";
 import { aboutFile, commandText } from "../../result/text/command-text.ts";
 import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { listText } from "../../result/text/listed.ts";
-import type { RequiredFailure } from "../../scenario/failures/required.ts";
+import type { RequiredFailure } from "../../scenario/reasoning/failures/required.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isJudged } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";

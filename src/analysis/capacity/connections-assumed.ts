@@ -1,9 +1,9 @@
 import { countText } from "../../result/number-text.ts";
 import { listText } from "../../result/text/listed.ts";
-import { estimateLoad } from "../../scenario/flow/flow.ts";
-import { demandText } from "../../scenario/notes/notes-on-connections.ts";
+import { connectionDemands, exceedsLimit } from "../../scenario/reasoning/flow/connections.ts";
+import { estimateLoad } from "../../scenario/reasoning/flow/flow.ts";
+import { demandText } from "../../scenario/reasoning/notes/notes-on-connections.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { connectionDemands, exceedsLimit } from "../../scenario/services/connections.ts";
 import { callsOfService } from "../../scenario/services/work.ts";
 
 /** PostgreSQL accepts this number of connections by default: 100, less 3 for administrators. */

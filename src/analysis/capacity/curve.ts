@@ -6,7 +6,7 @@ import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { requiredIn, screen } from "../experiment/judge.ts";
 import { windowOf } from "../search/base-run.ts";

@@ -1,10 +1,10 @@
 import { max, maxIndex, range } from "d3-array";
 import type { Demand, DemandCurve } from "../../result/capacity/demand.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
-import { outlineOf } from "../../scenario/checks/traffic.ts";
-import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
+import { requestsInBusiestSecond } from "../../scenario/reasoning/flow/rates.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { outlineOf } from "../../scenario/traffic-outline.ts";
 import type { Window } from "../execute/task.ts";
 import { windowOf } from "../search/base-run.ts";
 

@@ -1,9 +1,9 @@
 import { greatest, groups, max, sort, sum } from "d3-array";
 import { oncePer } from "../../result/once-per.ts";
-import { allFailures, type Failure, failuresNamed } from "../../scenario/failures/catalogue.ts";
-import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
-import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
-import { shardLoads } from "../../scenario/flow/shard-loads.ts";
+import { allFailures, type Failure, failuresNamed } from "../../scenario/reasoning/failures/catalogue.ts";
+import { type RequiredFailure, requiredFailures } from "../../scenario/reasoning/failures/required.ts";
+import { estimateLoad, utilisationOf } from "../../scenario/reasoning/flow/flow.ts";
+import { shardLoads } from "../../scenario/reasoning/flow/shard-loads.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { lostServers } from "../experiment/lost-servers.ts";
 

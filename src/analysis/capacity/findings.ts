@@ -11,14 +11,14 @@ import type { PartLoad } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import { plainText } from "../../result/text/message.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
-import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import { requestsInBusiestSecond } from "../../scenario/reasoning/flow/rates.ts";
 import {
   enlarges,
   extraCost,
   type SizeParameter,
   sizeParametersOf,
-} from "../../scenario/parameters/levers.ts";
-import { queuesByName } from "../../scenario/parts/queues.ts";
+} from "../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { resizeOverrides } from "../changes/lacking.ts";

@@ -1,7 +1,7 @@
-import { estimateLoad } from "../../scenario/flow/flow.ts";
-import { demandText } from "../../scenario/notes/notes-on-connections.ts";
+import { connectionDemands, exceedsLimit } from "../../scenario/reasoning/flow/connections.ts";
+import { estimateLoad } from "../../scenario/reasoning/flow/flow.ts";
+import { demandText } from "../../scenario/reasoning/notes/notes-on-connections.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { connectionDemands, exceedsLimit } from "../../scenario/services/connections.ts";
 import type { Range } from "../../scenario/units/range.ts";
 
 /** The part of a range in which all connections can be opened, and the reason for its end. */

@@ -4,8 +4,8 @@ import { timedQueue } from "../../result/figures/target.ts";
 import { hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { ResourceId } from "../../result/parts/utilisation.ts";
 import type { Result } from "../../result/result.ts";
-import { queueName, reachOfSteps } from "../../scenario/failures/reach.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
+import { queueName, reachOfSteps } from "../../scenario/reasoning/failures/reach.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsOfService, serviceOf } from "../../scenario/services/work.ts";
 

@@ -12,7 +12,7 @@ import { headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { InputError } from "../../scenario/input-error.ts";
-import { sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import { sizeParametersOf } from "../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { busyOf } from "../changes/demand.ts";
 import { amountOf } from "../fixes/sizing.ts";

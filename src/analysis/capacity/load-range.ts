@@ -1,8 +1,8 @@
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import { architectureOf, byKind } from "../../scenario/by-kind.ts";
-import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
 import { InputError } from "../../scenario/input-error.ts";
+import { requestsInBusiestSecond } from "../../scenario/reasoning/flow/rates.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { plainDecimal } from "../../scenario/units/decimal.ts";
 import { parseRange, type Range } from "../../scenario/units/range.ts";

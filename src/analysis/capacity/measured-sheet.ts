@@ -9,11 +9,11 @@ import type { Result } from "../../result/result.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { instancesOf } from "../../scenario/databases/instances.ts";
 import { regionOfServers } from "../../scenario/places/new-servers.ts";
+import { type Demand, demandsOf } from "../../scenario/reasoning/sheet/demands.ts";
+import { capacityOf } from "../../scenario/reasoning/sheet/resource.ts";
+import { mostServersOf } from "../../scenario/reasoning/sheet/servers.ts";
+import { trafficIn } from "../../scenario/reasoning/sheet/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { type Demand, demandsOf } from "../../scenario/sheet/demands.ts";
-import { capacityOf } from "../../scenario/sheet/resource.ts";
-import { mostServersOf } from "../../scenario/sheet/servers.ts";
-import { trafficIn } from "../../scenario/sheet/traffic.ts";
 
 /**
  * The run has the traffic of the sheet, but may have other sizes, such as more sets. So each row gets the factor by which the run differs

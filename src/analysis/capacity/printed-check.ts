@@ -2,7 +2,7 @@
 
 import type { Overrides } from "../../result/override-path.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { scaleFor } from "../../scenario/scale/command-scale.ts";
+import { scaleFor } from "../../scenario/reasoning/scale/command-scale.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Policy } from "../check/check-report.ts";
 import type { Window } from "../execute/task.ts";

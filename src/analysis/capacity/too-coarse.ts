@@ -1,7 +1,7 @@
 import { least } from "d3-array";
 import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { coarsestScale, scaleLimits } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScale, scaleLimits } from "../../scenario/reasoning/scale/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Window } from "../execute/task.ts";
 import type { ExperimentSetup } from "../search/base-run.ts";

@@ -1,5 +1,5 @@
 import type { System } from "../../result/capacity/system.ts";
-import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
+import { estimateLoad, utilisationOf } from "../../scenario/reasoning/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
 /** Services and partners that requests use, and whose load the scenario does not limit, with the missing limits. */

@@ -2,7 +2,7 @@ import { rerunsOf } from "../../result/ask/reruns-of.ts";
 import type { Result } from "../../result/result.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
 import type { SearchEnd } from "../../result/schema/trials.ts";
-import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../scenario/reasoning/scale/scale-notes.ts";
 import { faultsUnderSuspicion } from "../changes/suspects/suspects.ts";
 import { eventsForCauses } from "../search/event-budget.ts";
 import { type SearchSetup, trialsOf } from "../search/search-setup.ts";

@@ -10,6 +10,14 @@ import {
 } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { serviceKey } from "../../result/service-key.ts";
+import { activeFaults } from "../../scenario/names.ts";
+import { LINK_BUFFER } from "../../scenario/parts/carriers.ts";
+import {
+  type ConnectionDemand,
+  connectionDemands,
+  exceedsLimit,
+  fittingPools,
+} from "../../scenario/reasoning/flow/connections.ts";
 import {
   busyCores,
   busyPlaces,
@@ -17,18 +25,15 @@ import {
   estimateLowestLoad,
   type PartLoad,
   utilisationOf,
-} from "../../scenario/flow/flow.ts";
-import { activeFaults } from "../../scenario/names.ts";
-import { parametersOf } from "../../scenario/parameters/assumptions.ts";
-import { enlarges, resized, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
-import { LINK_BUFFER } from "../../scenario/parts/carriers.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+} from "../../scenario/reasoning/flow/flow.ts";
+import { parametersOf } from "../../scenario/reasoning/parameters/assumptions.ts";
 import {
-  type ConnectionDemand,
-  connectionDemands,
-  exceedsLimit,
-  fittingPools,
-} from "../../scenario/services/connections.ts";
+  enlarges,
+  resized,
+  type SizeParameter,
+  sizeParametersOf,
+} from "../../scenario/reasoning/parameters/levers.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 
 /**
  * For each saturated part: the settings that enlarge it, the usual one first.

@@ -1,5 +1,5 @@
 import { figureText } from "../../result/text/figure-text.ts";
-import type { CoarseScale } from "../../scenario/scale/command-scale.ts";
+import type { CoarseScale } from "../../scenario/reasoning/scale/command-scale.ts";
 import type { Verdict } from "./check-report.ts";
 
 /**

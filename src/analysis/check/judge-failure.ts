@@ -1,7 +1,7 @@
 import { least, max } from "d3-array";
 import { FAILURE_VERDICTS, type FailureVerdict } from "../../result/ask/failure-verdicts.ts";
 import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
-import type { AcceptedRisk } from "../../scenario/failures/required.ts";
+import type { AcceptedRisk } from "../../scenario/reasoning/failures/required.ts";
 
 type Risk = NonNullable<GateVerdict["risk"]>;
 

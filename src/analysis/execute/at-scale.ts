@@ -1,4 +1,4 @@
-import type { Scale } from "../../scenario/scale/command-scale.ts";
+import type { Scale } from "../../scenario/reasoning/scale/command-scale.ts";
 
 /** A subject at the scale 1/k. */
 export const atScale = <Subject extends Scale>(subject: Subject, k: number): Subject => ({

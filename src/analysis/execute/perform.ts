@@ -15,9 +15,9 @@ import { runObserved } from "../../run/run.ts";
 import type { ObserveOptions } from "../../run/run-options.ts";
 import { ScenarioFault } from "../../run/scenario-fault.ts";
 import { byKind } from "../../scenario/by-kind.ts";
-import { trafficGrowth } from "../../scenario/checks/traffic.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
+import { trafficGrowth } from "../../scenario/traffic-outline.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 
 interface Watch extends Pick<ObserveOptions, "look" | "onLossLimit"> {

@@ -3,8 +3,8 @@
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { provokedBudgets } from "../../scenario/budgets/provoked.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { stopsWrites } from "../../scenario/failures/primaries.ts";
-import { requiredFailures } from "../../scenario/failures/required.ts";
+import { stopsWrites } from "../../scenario/reasoning/failures/primaries.ts";
+import { requiredFailures } from "../../scenario/reasoning/failures/required.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { isRequired } from "./budgets.ts";
 import { goalsOf } from "./window-budgets.ts";

@@ -3,14 +3,14 @@ import { isOfDatabase } from "../../result/service-key.ts";
 import type { Span } from "../../result/span.ts";
 import { serverPlaces } from "../../run/server-places.ts";
 import { overloadMessage } from "../../run/settling/overload.ts";
-import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
-import { TOTAL_MODES } from "../../scenario/failures/modes.ts";
 import { setNames } from "../../scenario/names.ts";
 import { faultsSchema } from "../../scenario/parts/faults.ts";
 import { serversPerShard } from "../../scenario/places/service-places.ts";
+import { type Failure, faultsAt } from "../../scenario/reasoning/failures/catalogue.ts";
+import { TOTAL_MODES } from "../../scenario/reasoning/failures/modes.ts";
+import { coarsestScale } from "../../scenario/reasoning/scale/scale-notes.ts";
 import { remember } from "../../scenario/remember.ts";
 import { withoutPartsGivenUp } from "../../scenario/rungs.ts";
-import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
 /** The servers of a service in a region, and how many of them a failure takes. */

@@ -1,14 +1,14 @@
 import { greatest, max, mean, range, sort, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
-import { outlineOf, peakLoadOf } from "../../scenario/checks/traffic.ts";
-import type { Failure } from "../../scenario/failures/catalogue.ts";
-import { primariesTakenBy } from "../../scenario/failures/primaries.ts";
-import { isAmong, reachOfSteps } from "../../scenario/failures/reach.ts";
-import { allSets } from "../../scenario/failures/sets.ts";
-import { writeCurves } from "../../scenario/flow/write-curves.ts";
 import { curvesOf, type TrafficCurve } from "../../scenario/parts/traffic.ts";
+import { allSets } from "../../scenario/places/sets.ts";
+import type { Failure } from "../../scenario/reasoning/failures/catalogue.ts";
+import { primariesTakenBy } from "../../scenario/reasoning/failures/primaries.ts";
+import { isAmong, reachOfSteps } from "../../scenario/reasoning/failures/reach.ts";
+import { writeCurves } from "../../scenario/reasoning/flow/write-curves.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import { outlineOf, peakLoadOf } from "../../scenario/traffic-outline.ts";
 import { FAILURE_MS, PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { JUDGED_MS, timingOf } from "./timing.ts";
 

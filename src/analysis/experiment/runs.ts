@@ -3,7 +3,7 @@ import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { worldOptionsOf } from "../../run/run-options.ts";
-import { isLarge } from "../../scenario/scale/chosen-scale.ts";
+import { isLarge } from "../../scenario/reasoning/scale/chosen-scale.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
 import type { Task, Window } from "../execute/task.ts";

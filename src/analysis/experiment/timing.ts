@@ -1,4 +1,4 @@
-import type { Failure } from "../../scenario/failures/catalogue.ts";
+import type { Failure } from "../../scenario/reasoning/failures/catalogue.ts";
 import { PART_WINDOW_MS, WATCH_MS } from "../../scenario/windows.ts";
 
 /** The shortest window in which goals are judged [ms]. */

@@ -1,8 +1,8 @@
 import type { Overrides } from "../../result/override-path.ts";
-import { peakLoadOf, peakRpsIn, roundRateAt } from "../../scenario/checks/traffic.ts";
-import { flowText } from "../../scenario/edit/flow-text.ts";
 import { curvesOf, endOfRound, type TrafficCurve } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { flowText } from "../../scenario/text/flow-text.ts";
+import { peakLoadOf, peakRpsIn, roundRateAt } from "../../scenario/traffic-outline.ts";
 import { rate } from "../../scenario/units/unit.ts";
 import { type Runs, secondsText } from "./runs.ts";
 

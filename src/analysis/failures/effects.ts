@@ -6,10 +6,10 @@ import type { Result, Step, TimelineEvent } from "../../result/result.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import type { Span } from "../../result/span.ts";
 import { usedSteps } from "../../result/steps.ts";
-import { isAmong, type Reach } from "../../scenario/failures/reach.ts";
 import { isOfClosedClients } from "../../scenario/parts/traffic.ts";
-import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
-import { assumedRemoteData } from "../../scenario/tested/remote-data.ts";
+import { isAmong, type Reach } from "../../scenario/reasoning/failures/reach.ts";
+import { partsInUse } from "../../scenario/reasoning/tested/parts-in-use.ts";
+import { assumedRemoteData } from "../../scenario/reasoning/tested/remote-data.ts";
 import type { FailureExperiment } from "../experiment/failure.ts";
 import {
   beyondChance,

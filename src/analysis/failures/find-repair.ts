@@ -8,8 +8,8 @@ import { type FailureRow, type FailureSurvey, isWeakPoint, judgedGoals } from ".
 import { mergeOverrides, type Overrides, pathOf } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
-import { allFailures, type Failure, firstOfLike } from "../../scenario/failures/catalogue.ts";
-import type { FailureGroup } from "../../scenario/failures/modes.ts";
+import { allFailures, type Failure, firstOfLike } from "../../scenario/reasoning/failures/catalogue.ts";
+import type { FailureGroup } from "../../scenario/reasoning/failures/modes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Change, stacked } from "../changes/change.ts";
 import { protectionChanges } from "../changes/protections/table.ts";

@@ -4,7 +4,7 @@ import { durationText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { MISSED_ANYWAY, secondsRangeText } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
-import type { RequiredFailure } from "../../scenario/failures/required.ts";
+import type { RequiredFailure } from "../../scenario/reasoning/failures/required.ts";
 import type { GateRun, MissingRun } from "../check/judge-failure.ts";
 import type { Survival } from "../experiment/survival.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";

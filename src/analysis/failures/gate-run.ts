@@ -9,7 +9,7 @@ import {
 } from "../../result/ask/failures.ts";
 import { budgetsAreText, undecidedBudgetsText } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
-import type { RequiredFailure } from "../../scenario/failures/required.ts";
+import type { RequiredFailure } from "../../scenario/reasoning/failures/required.ts";
 import { type GateRun, type MissingRun, worstRisk } from "../check/judge-failure.ts";
 import { TOO_QUIET } from "../experiment/window-budgets.ts";
 import { labelled } from "./gate-row.ts";

@@ -1,7 +1,7 @@
 import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
 import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
-import type { RequiredFailure } from "../../scenario/failures/required.ts";
+import type { RequiredFailure } from "../../scenario/reasoning/failures/required.ts";
 import { judgeFailure } from "../check/judge-failure.ts";
 import { ExperimentPlanner, type LastingPlan } from "../experiment/lasting.ts";
 import { prepare, type Survival, survival } from "../experiment/survival.ts";

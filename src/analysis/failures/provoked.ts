@@ -15,8 +15,8 @@ import {
   isOnLostWritesOfSet,
 } from "../../scenario/budgets/lost-writes.ts";
 import { setsCoveredBy } from "../../scenario/budgets/set-databases.ts";
-import { stopsWrites } from "../../scenario/failures/primaries.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
+import { stopsWrites } from "../../scenario/reasoning/failures/primaries.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { marginOf } from "../check/judge.ts";

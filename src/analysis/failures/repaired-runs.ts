@@ -2,7 +2,7 @@
 
 import type { FailureRow } from "../../result/ask/failures.ts";
 import { usedSteps } from "../../result/steps.ts";
-import { type Reach, reachOfSteps } from "../../scenario/failures/reach.ts";
+import { type Reach, reachOfSteps } from "../../scenario/reasoning/failures/reach.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
 import type { FailureExperiment } from "../experiment/failure.ts";

@@ -5,7 +5,7 @@ import type { Goal } from "../../result/result.ts";
 import { usedSteps } from "../../result/steps.ts";
 import { hongbao } from "../../result/text/command-text.ts";
 import { doubtsOnBudgets } from "../../scenario/budgets/doubts-on-budgets.ts";
-import { allFailures, type Failure } from "../../scenario/failures/catalogue.ts";
+import { allFailures, type Failure } from "../../scenario/reasoning/failures/catalogue.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { omittedKeys } from "../changes/protections/table.ts";
 import { type FailureExperiment, repairedExperiment } from "../experiment/failure.ts";

@@ -1,8 +1,8 @@
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { GoalsByWindow } from "../../result/ask/failures.ts";
 import type { Overrides } from "../../result/override-path.ts";
-import { flowText } from "../../scenario/edit/flow-text.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { flowText } from "../../scenario/text/flow-text.ts";
 import { keepingSystem } from "../experiment/calm.ts";
 import { type FailureExperiment, setWithGoals } from "../experiment/failure.ts";
 import { type Runs, secondsText, withBegin } from "../experiment/runs.ts";

@@ -4,12 +4,12 @@ import { type FailureRow, type FailureSurvey, NOTABLE_LOSS } from "../../result/
 import type { Overrides } from "../../result/override-path.ts";
 import type { Span } from "../../result/span.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
-import type { Failure } from "../../scenario/failures/catalogue.ts";
-import { isRequiredIn } from "../../scenario/failures/required.ts";
 import { budgetsSchema } from "../../scenario/parts/budgets.ts";
 import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
+import type { Failure } from "../../scenario/reasoning/failures/catalogue.ts";
+import { isRequiredIn } from "../../scenario/reasoning/failures/required.ts";
+import { partsInUse } from "../../scenario/reasoning/tested/parts-in-use.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
-import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
 import type { Window } from "../execute/task.ts";
 import { type FailureExperiment, repairedExperiment, setWithGoals } from "../experiment/failure.ts";
 import { ExperimentPlanner } from "../experiment/lasting.ts";

@@ -1,7 +1,7 @@
 /** A survey in small batches, so that its first rows are final long before its last ones. */
 import { groups, sort, sum } from "d3-array";
-import type { Failure } from "../../scenario/failures/catalogue.ts";
-import type { FailureGroup } from "../../scenario/failures/modes.ts";
+import type { Failure } from "../../scenario/reasoning/failures/catalogue.ts";
+import type { FailureGroup } from "../../scenario/reasoning/failures/modes.ts";
 import type { Trials } from "../search/trials.ts";
 
 /** The failures that most often are weak points, the worst first. */

@@ -1,8 +1,13 @@
 /** The runs that a survey or a gate will roughly make, so that a slow command can say so first. */
 import { least, range, sort } from "d3-array";
-import type { Failure } from "../../scenario/failures/catalogue.ts";
-import { requestsInBusiestSecond } from "../../scenario/flow/rates.ts";
-import { durationOf, type PlannedRuns, roughDurationText, SLOW_MS } from "../../scenario/scale/run-cost.ts";
+import type { Failure } from "../../scenario/reasoning/failures/catalogue.ts";
+import { requestsInBusiestSecond } from "../../scenario/reasoning/flow/rates.ts";
+import {
+  durationOf,
+  type PlannedRuns,
+  roughDurationText,
+  SLOW_MS,
+} from "../../scenario/reasoning/scale/run-cost.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { inProcess } from "../execute/in-process.ts";

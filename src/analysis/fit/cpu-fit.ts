@@ -7,8 +7,8 @@
  * Other files call an operation a *kind* of work.
  */
 import { mean, min, sum } from "d3-array";
-import { logicMs } from "../../scenario/flow/operations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { logicMs } from "../../scenario/services/operations.ts";
 import { kindsOfWork } from "../../scenario/services/work.ts";
 import { type Adjustment, adjusted, type Comparison, sumOfMedians } from "./adjustment.ts";
 import type { AtRest } from "./at-rest.ts";

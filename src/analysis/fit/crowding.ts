@@ -1,6 +1,6 @@
 import { max, sum } from "d3-array";
-import { logicMs } from "../../scenario/flow/operations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { logicMs } from "../../scenario/services/operations.ts";
 import { kindsOfWork, type ServiceSpec } from "../../scenario/services/work.ts";
 import type { AtRest } from "./at-rest.ts";
 import { type Dashboard, type Gauge, isShareLost, measuredIn, type Row } from "./dashboard.ts";

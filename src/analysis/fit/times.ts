@@ -2,8 +2,8 @@ import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { memberId } from "../../result/component-id.ts";
 import { withDatabaseMachines } from "../../scenario/databases/machines.ts";
 import { pathOfWork } from "../../scenario/databases/queries.ts";
-import type { WorkStep } from "../../scenario/flow/operations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { WorkStep } from "../../scenario/services/operations.ts";
 import { kindsCalledBy, kindsOfWork } from "../../scenario/services/work.ts";
 
 type Path = readonly (string | number)[];

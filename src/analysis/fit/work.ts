@@ -1,8 +1,8 @@
 import { mean, sum } from "d3-array";
 import { cachedShare } from "../../scenario/databases/queries.ts";
-import { traverseCalls } from "../../scenario/flow/call-graph.ts";
-import { callsOf, logicMs, type WorkStep } from "../../scenario/flow/operations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { traverseCalls } from "../../scenario/services/call-graph.ts";
+import { callsOf, logicMs, type WorkStep } from "../../scenario/services/operations.ts";
 import { callsOfKinds, kindsOfWork, serviceOf } from "../../scenario/services/work.ts";
 import { type Gauge, measuredIn, type Row } from "./dashboard.ts";
 import { explanations, type Point } from "./least-squares.ts";

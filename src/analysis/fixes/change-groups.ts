@@ -3,7 +3,7 @@ import { sort } from "d3-array";
 import { pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { KindOfChange } from "../../result/schema/trials.ts";
-import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../scenario/reasoning/scale/scale-notes.ts";
 import { isUnconditional, sizesOf } from "../changes/change.ts";
 import { fullWithoutFault } from "../changes/observed-parts.ts";
 import { finestFor } from "../search/coarse-scale.ts";

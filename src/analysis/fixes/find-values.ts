@@ -1,5 +1,5 @@
-import type { NumberParameter } from "../../scenario/parameters/dials.ts";
-import { sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import type { NumberParameter } from "../../scenario/reasoning/parameters/dials.ts";
+import { sizeParametersOf } from "../../scenario/reasoning/parameters/levers.ts";
 import { unlessRunLimit } from "../search/trials.ts";
 import { addFix } from "./add-fix.ts";
 import type { FixSearch } from "./fix-list.ts";

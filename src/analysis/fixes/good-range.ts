@@ -1,7 +1,7 @@
 import { greatest } from "d3-array";
 import { callId, unqualified } from "../../result/component-id.ts";
 import type { Overrides } from "../../result/override-path.ts";
-import type { NumberParameter } from "../../scenario/parameters/dials.ts";
+import type { NumberParameter } from "../../scenario/reasoning/parameters/dials.ts";
 import { SEEDS } from "../search/base-run.ts";
 import type { Screen } from "../search/coarse-scale.ts";
 import { withManySeeds } from "../search/doubts.ts";

@@ -1,9 +1,9 @@
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { estimateLoad } from "../../scenario/flow/flow.ts";
-import type { NumberParameter } from "../../scenario/parameters/dials.ts";
 import { usualMs } from "../../scenario/patience.ts";
+import { connectionDemands, exceedsLimit } from "../../scenario/reasoning/flow/connections.ts";
+import { estimateLoad } from "../../scenario/reasoning/flow/flow.ts";
+import type { NumberParameter } from "../../scenario/reasoning/parameters/dials.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { connectionDemands, exceedsLimit } from "../../scenario/services/connections.ts";
 import { TOO_SHORT } from "../changes/settings/blocking-calls.ts";
 import type { Trial } from "../search/base-run.ts";
 import type { Screen } from "../search/coarse-scale.ts";

@@ -1,8 +1,8 @@
-import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
-import type { SizeParameter } from "../../scenario/parameters/levers.ts";
+import { connectionDemands } from "../../scenario/reasoning/flow/connections.ts";
+import { estimateLoad, utilisationOf } from "../../scenario/reasoning/flow/flow.ts";
+import { workRangeOf } from "../../scenario/reasoning/flow/work-range.ts";
+import type { SizeParameter } from "../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { connectionDemands } from "../../scenario/services/connections.ts";
-import { workRangeOf } from "../../scenario/services/work-range.ts";
 import { lostServers } from "../changes/lacking.ts";
 
 /** Servers and pools that are busier have no headroom for a busier day, or for another seed. */

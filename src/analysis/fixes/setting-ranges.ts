@@ -3,7 +3,7 @@ import type { AnswerFinding } from "../../findings/run/answer-text.ts";
 import { hasLastingOutage } from "../../findings/run/outage.ts";
 import { isClearlyMore } from "../../result/derived/significance.ts";
 import { listText } from "../../result/text/listed.ts";
-import { type NumberParameter, numberParametersOf } from "../../scenario/parameters/dials.ts";
+import { type NumberParameter, numberParametersOf } from "../../scenario/reasoning/parameters/dials.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { onlyBuffers } from "../changes/lacking.ts";
 import { SEEDS } from "../search/base-run.ts";

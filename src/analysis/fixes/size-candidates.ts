@@ -2,18 +2,18 @@ import { hasTrait } from "../../result/fault-traits.ts";
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { isDatabase } from "../../scenario/databases/is-database.ts";
-import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { activeFaults } from "../../scenario/names.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import { regionOfServers } from "../../scenario/places/new-servers.ts";
+import { lostPlaces, survivingServers } from "../../scenario/places/surviving.ts";
+import { estimateLoad, utilisationOf } from "../../scenario/reasoning/flow/flow.ts";
 import {
   enlarges,
   isServers,
   outside,
   type SizeParameter,
   sizeParametersOf,
-} from "../../scenario/parameters/levers.ts";
-import { queuesByName } from "../../scenario/parts/queues.ts";
-import { regionOfServers } from "../../scenario/places/new-servers.ts";
-import { lostPlaces, survivingServers } from "../../scenario/places/surviving.ts";
+} from "../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 import { limitsExceededBy, onlyBuffers, shieldedParts, undersizedParameters } from "../changes/lacking.ts";

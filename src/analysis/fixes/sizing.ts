@@ -1,7 +1,11 @@
 /** Fixes that enlarge sizes, such as the number of servers or threads: their amounts, overrides, prices and conditions. */
 import { isDatabase } from "../../scenario/databases/is-database.ts";
-import { extraCost, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
 import { totalOf } from "../../scenario/parts/access.ts";
+import {
+  extraCost,
+  type SizeParameter,
+  sizeParametersOf,
+} from "../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { callsOfService, serverCount } from "../../scenario/services/work.ts";
 import { type Change, combined, type Edit, editsOf, type SizeEdit } from "../changes/change.ts";

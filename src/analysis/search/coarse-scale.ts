@@ -1,5 +1,5 @@
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { coarsestScale, lacksConnections } from "../../scenario/scale/scale-notes.ts";
+import { coarsestScale, lacksConnections } from "../../scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS } from "./base-run.ts";
 import type { TrialOutcome } from "./outcome.ts";

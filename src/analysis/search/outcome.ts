@@ -13,7 +13,7 @@ import type { CountByName, OtherSeed, People } from "../../result/schema/people.
 import type { Evidence } from "../../result/schema/trials.ts";
 import { isBeyondLimit, isMissed, isTooClose } from "../../run/budgets.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
-import { allowLostWrites } from "../../scenario/budgets/lost-writes.ts";
+import { allowLostWrites } from "../../scenario/reasoning/flow/allowed-losses.ts";
 import type { AnyScenario, Budget, Scenario } from "../../scenario/scenario.ts";
 import { mayCollapseByRetries } from "../check/decide.ts";
 import { type Excess, isExcessKnown } from "../experiment/excess.ts";

@@ -1,5 +1,5 @@
 import { worldOptionsOf } from "../../run/run-options.ts";
-import { requestsIn } from "../../scenario/scale/scale-notes.ts";
+import { requestsIn } from "../../scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { EXACT_REQUESTS } from "../check/exact-verdict.ts";
 import type { Task } from "../execute/task.ts";

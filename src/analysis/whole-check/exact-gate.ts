@@ -3,7 +3,7 @@
 import { sum } from "d3-array";
 import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
 import { listText } from "../../result/text/listed.ts";
-import { durationOf, type PlannedRuns } from "../../scenario/scale/run-cost.ts";
+import { durationOf, type PlannedRuns } from "../../scenario/reasoning/scale/run-cost.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { CUT_SHORT, contradictedText, tooLargeText } from "../check/exact-verdict.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";

@@ -4,7 +4,7 @@
  */
 
 import { sum } from "d3-array";
-import { durationOf } from "../../scenario/scale/run-cost.ts";
+import { durationOf } from "../../scenario/reasoning/scale/run-cost.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { isClearMiss, isInsideInterval, isUntested } from "../check/close-verdict.ts";

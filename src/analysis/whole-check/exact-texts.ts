@@ -2,7 +2,7 @@
 
 import { listText } from "../../result/text/listed.ts";
 import { budgetWords } from "../../result/text/verdict-table.ts";
-import { roughDurationText } from "../../scenario/scale/run-cost.ts";
+import { roughDurationText } from "../../scenario/reasoning/scale/run-cost.ts";
 import type { Verdict } from "../check/check-report.ts";
 
 /** An exact run is long from this processor time on [ms]. */

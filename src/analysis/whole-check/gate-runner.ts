@@ -2,7 +2,7 @@
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { InputError } from "../../scenario/input-error.ts";
-import { surveyScale } from "../../scenario/scale/chosen-scale.ts";
+import { surveyScale } from "../../scenario/reasoning/scale/chosen-scale.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Executor } from "../execute/executor.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";

@@ -1,8 +1,8 @@
 import { groups, min } from "d3-array";
 import type { GateVerdict } from "../../result/schema/gate-verdict.ts";
-import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
+import { type RequiredFailure, requiredFailures } from "../../scenario/reasoning/failures/required.ts";
+import { workRangeOf } from "../../scenario/reasoning/flow/work-range.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { afterUsualValues, usualOverrides } from "../check/confirmation.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";

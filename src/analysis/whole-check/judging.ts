@@ -2,8 +2,8 @@
 
 import type { Replication } from "../../result/figures/figure.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
+import { workRangeOf } from "../../scenario/reasoning/flow/work-range.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
-import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { isClearMiss } from "../check/close-verdict.ts";
 import type { ExactAllowance } from "./exact-allowance.ts";

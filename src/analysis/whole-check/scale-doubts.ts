@@ -1,6 +1,6 @@
 /** Finds the provisional verdicts that the error of their scale could decide. */
 
-import { mayStall } from "../../scenario/scale/rare-stalls.ts";
+import { mayStall } from "../../scenario/reasoning/scale/rare-stalls.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { HEAVIER_LOAD, isClose, isNear } from "../check/close-verdict.ts";

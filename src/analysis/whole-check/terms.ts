@@ -2,7 +2,7 @@
 
 import type { Overrides } from "../../result/override-path.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import type { Scale } from "../../scenario/scale/command-scale.ts";
+import type { Scale } from "../../scenario/reasoning/scale/command-scale.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { Judged, Policy, Verdict } from "../check/check-report.ts";
 import type { Executor } from "../execute/executor.ts";

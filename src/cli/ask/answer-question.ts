@@ -8,7 +8,7 @@ import { withScaleOrigin } from "../../result/derived/scale-origin.ts";
 import { mergeOverrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { Interrupted } from "../../run/interrupted.ts";
-import { notesOfResult } from "../../scenario/notes/notes.ts";
+import { notesOfResult } from "../../scenario/reasoning/notes/notes.ts";
 import type { Context } from "../command.ts";
 import { ASK_RUNS } from "../defaults.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";

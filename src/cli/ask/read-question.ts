@@ -2,7 +2,7 @@ import { QUESTIONS } from "../../analysis/ask/questions.ts";
 import { withGoals } from "../../analysis/experiment/budgets.ts";
 import { type ExperimentSetup, SEEDS_MAX, windowOf } from "../../analysis/search/base-run.ts";
 import { seedsOf } from "../../result/seeds.ts";
-import type { Failure } from "../../scenario/failures/catalogue.ts";
+import type { Failure } from "../../scenario/reasoning/failures/catalogue.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import {
   type Arguments,

@@ -19,7 +19,7 @@ import { caseResultOf, isConfirmed, missesGate, type Order } from "../../result/
 import type { Sheet } from "../../result/capacity/sheet.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
-import { notesOnScale } from "../../scenario/scale/scale-notes.ts";
+import { notesOnScale } from "../../scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Context } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";

@@ -14,10 +14,10 @@ import { mergeOverrides } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
-import { isLarge, isScaleOpen } from "../../scenario/scale/chosen-scale.ts";
-import { finestAffordableScale } from "../../scenario/scale/scale-notes.ts";
+import { isLarge, isScaleOpen } from "../../scenario/reasoning/scale/chosen-scale.ts";
+import { finestAffordableScale } from "../../scenario/reasoning/scale/scale-notes.ts";
+import { sheetOf } from "../../scenario/reasoning/sheet/sheet.ts";
 import type { AnyScenario, Budget, Scenario } from "../../scenario/scenario.ts";
-import { sheetOf } from "../../scenario/sheet/sheet.ts";
 import {
   type Arguments,
   type Context,

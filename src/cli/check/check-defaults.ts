@@ -7,7 +7,7 @@ import type { CheckedScenario, Judged } from "../../analysis/check/check-report.
 import type { CheckTerms } from "../../analysis/whole-check/terms.ts";
 import { traitsOf } from "../../result/figures/budget-figures.ts";
 import type { Overrides } from "../../result/override-path.ts";
-import { liftedDefaultsOf } from "../../scenario/defaults/lifted-defaults.ts";
+import { liftedDefaultsOf } from "../../scenario/reasoning/parameters/lifted-defaults.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isArchitecture, readChanged, type Subject } from "../subject.ts";
 

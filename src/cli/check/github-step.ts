@@ -1,5 +1,5 @@
 import { isAbsolute, relative, sep } from "node:path";
-import { portablePath } from "../../scenario/read/portable-path.ts";
+import { portablePath } from "../../scenario/text/portable-path.ts";
 import { isSameFile, realPath } from "../files/paths.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 

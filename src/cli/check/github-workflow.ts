@@ -1,7 +1,7 @@
 import { isAbsolute } from "node:path";
 import { commandText } from "../../result/text/command-text.ts";
 import { withoutSecrets } from "../../result/text/without-secrets.ts";
-import { portablePath } from "../../scenario/read/portable-path.ts";
+import { portablePath } from "../../scenario/text/portable-path.ts";
 import { InputError } from "../input-error.ts";
 
 /** Path of the workflow file, in the folder that GitHub requires. */

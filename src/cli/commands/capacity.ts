@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { SHEET_FILE, SWEEP_TABLE_FILES } from "../../result/csv/table-files.ts";
 import { durationText } from "../../result/number-text.ts";
-import { notesOn } from "../../scenario/notes/notes.ts";
+import { notesOn } from "../../scenario/reasoning/notes/notes.ts";
 import { printSheet } from "../capacity/early-results.ts";
 import { findCapacity } from "../capacity/find-capacity.ts";
 import { type CapacitySearch, readSearch, sheetOfSearch } from "../capacity/read-search.ts";

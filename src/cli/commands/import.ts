@@ -6,7 +6,7 @@ import { queueAdvice } from "../../import/queue-advice.ts";
 import { queueAdviceLines } from "../../import/queue-advice-text.ts";
 import { readFiles } from "../../import/read-files.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
-import { portablePath } from "../../scenario/read/portable-path.ts";
+import { portablePath } from "../../scenario/text/portable-path.ts";
 import { type Arguments, type Context, flag, listOption, positional } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { outputFile } from "../files/paths.ts";

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { inPackage } from "../../result/in-package.ts";
 import { hongbao } from "../../result/text/command-text.ts";
-import { portablePath } from "../../scenario/read/portable-path.ts";
+import { portablePath } from "../../scenario/text/portable-path.ts";
 import { ownTemplate, scenarioTemplate } from "../../scenario/write/template.ts";
 import { GITHUB_RENEWAL, GITHUB_WORKFLOW, githubRenewal, githubWorkflow } from "../check/github-workflow.ts";
 import { type Arguments, type Context, flag, positional, textOption, wordOption } from "../command.ts";

@@ -10,7 +10,7 @@ import { jsonSchemaOf, resultJsonSchema } from "../../result/json-schema.ts";
 import { LAB_RESULT_VERSION, labResultSchema } from "../../result/lab/lab-result.ts";
 import { MEASURED_VERSION, measuredRunSchema } from "../../result/measured/measured-run.ts";
 import { SWEEP_VERSION, sweepResultSchema } from "../../result/sweep/sweep-result.ts";
-import { scenarioJsonSchema } from "../../scenario/schema/json-schema.ts";
+import { scenarioJsonSchema } from "../../scenario/reference/json-schema.ts";
 import { type Arguments, type Context, knownWord, positional } from "../command.ts";
 import type { SCHEMA_SUBJECTS } from "../defaults.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";

@@ -1,7 +1,7 @@
 import { plainLine } from "../../result/text/terminal-text.ts";
 import { overloadNotes } from "../../run/settling/overload.ts";
-import { notesOn } from "../../scenario/notes/notes.ts";
-import { costNotes, runCost } from "../../scenario/scale/run-cost.ts";
+import { notesOn } from "../../scenario/reasoning/notes/notes.ts";
+import { costNotes, runCost } from "../../scenario/reasoning/scale/run-cost.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Arguments, type Context, listOption } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";

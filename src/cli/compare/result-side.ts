@@ -4,7 +4,7 @@ import { incompleteOf, type Side } from "../../analysis/check/compare/compare-si
 import type { AnyResult } from "../../result/diff/diff-results.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
-import { settingsOf } from "../../scenario/parameters/assumptions.ts";
+import { settingsOf } from "../../scenario/reasoning/parameters/assumptions.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { readAnyResult } from "../files/read-result.ts";
 import { readText } from "../files/read-text.ts";

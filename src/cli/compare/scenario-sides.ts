@@ -1,5 +1,5 @@
 import type { Overrides } from "../../result/override-path.ts";
-import { isScaleOpen } from "../../scenario/scale/chosen-scale.ts";
+import { isScaleOpen } from "../../scenario/reasoning/scale/chosen-scale.ts";
 import { type Arguments, type Context, listOption } from "../command.ts";
 import { InputError } from "../input-error.ts";
 import { type StatedWindow, statedWindow } from "../options/window-options.ts";

@@ -6,10 +6,10 @@ import { isSameFile } from "../../scenario/edit/file-values.ts";
 import { namesMeasuredFile, pathFrom, valueOfBase } from "../../scenario/edit/inherited.ts";
 import { loadAny, type ScenarioInput } from "../../scenario/load.ts";
 import { formatProblem } from "../../scenario/problem.ts";
-import { decodeText, encodedLike } from "../../scenario/read/decode-text.ts";
 import { FilesRead } from "../../scenario/read/files-read.ts";
-import { portablePath } from "../../scenario/read/portable-path.ts";
 import { SIZE_MAX } from "../../scenario/read/read-source.ts";
+import { decodeText, encodedLike } from "../../scenario/text/decode-text.ts";
+import { portablePath } from "../../scenario/text/portable-path.ts";
 import { InputError } from "../input-error.ts";
 import { realPath } from "./paths.ts";
 

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { portablePath } from "../../scenario/read/portable-path.ts";
+import { portablePath } from "../../scenario/text/portable-path.ts";
 
 /**
  * The paths that a pattern with `*`, `?` or `**` matches, sorted. Shells on Windows leave this to the program. The name of an existing

@@ -8,7 +8,7 @@ import { parseJson } from "../../result/json/parse-json.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { Result } from "../../result/result.ts";
 import { hongbao } from "../../result/text/command-text.ts";
-import { portablePath } from "../../scenario/read/portable-path.ts";
+import { portablePath } from "../../scenario/text/portable-path.ts";
 import { fileProblem, InputError } from "../input-error.ts";
 import { isForeign } from "./own-files.ts";
 import { isFolder } from "./paths.ts";

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { parseJson } from "../../result/json/parse-json.ts";
-import { decodeText } from "../../scenario/read/decode-text.ts";
+import { decodeText } from "../../scenario/text/decode-text.ts";
 import { fileProblem, InputError, isNoSuchFile } from "../input-error.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { askedSchema } from "../../result/ask/asked.ts";
 import { engineVersion } from "../../result/engine-version.ts";
-import { allFailures, surveyedFailures } from "../../scenario/failures/catalogue.ts";
+import { allFailures, surveyedFailures } from "../../scenario/reasoning/failures/catalogue.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { scenarioHash } from "../../scenario/write/canonical.ts";
 import { readJson } from "./read-text.ts";

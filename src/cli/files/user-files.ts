@@ -3,7 +3,7 @@ import { loadAny } from "../../scenario/load.ts";
 import { formatProblem } from "../../scenario/problem.ts";
 import { DISK, type Disk } from "../../scenario/read/disk.ts";
 import { FilesRead } from "../../scenario/read/files-read.ts";
-import { parseYaml } from "../../scenario/read/parse-yaml.ts";
+import { parseYaml } from "../../scenario/text/parse-yaml.ts";
 import { writeFiles } from "./output-folder.ts";
 import { realPath } from "./paths.ts";
 

@@ -7,9 +7,9 @@ import { type RequestLog, readMeasured } from "../../scenario/measurements/read-
 import type { TableError } from "../../scenario/measurements/table.ts";
 import type { TimedTable } from "../../scenario/measurements/timed-table.ts";
 import { formatProblem } from "../../scenario/problem.ts";
-import { ENCODING_EXPECTED, isEncoding } from "../../scenario/read/decode-text.ts";
 import { openData } from "../../scenario/read/read-source.ts";
 import { tableOptionsOf } from "../../scenario/read/traffic-file.ts";
+import { ENCODING_EXPECTED, isEncoding } from "../../scenario/text/decode-text.ts";
 import { parseZone, printZone } from "../../scenario/units/zone.ts";
 import { type Arguments, listOption, refuseOptions, textOption } from "../command.ts";
 import { InputError } from "../input-error.ts";

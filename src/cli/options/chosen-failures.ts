@@ -1,5 +1,5 @@
 import { nearest } from "../../result/text/nearest.ts";
-import { allFailures, type Failure, failuresNamed } from "../../scenario/failures/catalogue.ts";
+import { allFailures, type Failure, failuresNamed } from "../../scenario/reasoning/failures/catalogue.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { InputError } from "../input-error.ts";
 

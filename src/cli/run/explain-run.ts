@@ -3,7 +3,7 @@ import type { Executor } from "../../analysis/execute/executor.ts";
 import { withGoals } from "../../analysis/experiment/budgets.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
-import { liftedDefaultsOf } from "../../scenario/defaults/lifted-defaults.ts";
+import { liftedDefaultsOf } from "../../scenario/reasoning/parameters/lifted-defaults.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Context } from "../command.ts";
 import { readChanged } from "../subject.ts";

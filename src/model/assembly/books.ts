@@ -14,8 +14,8 @@ import {
   queuesByName,
 } from "../../scenario/parts/queues.ts";
 import { timeoutOf } from "../../scenario/patience.ts";
-import { type Bundle, bundleTime, inBundles } from "../../scenario/scale/bundles.ts";
-import { isRealSize, realSizePlan } from "../../scenario/scale/queue-scale.ts";
+import { type Bundle, bundleTime, inBundles } from "../../scenario/reasoning/scale/bundles.ts";
+import { isRealSize, realSizePlan } from "../../scenario/reasoning/scale/queue-scale.ts";
 import { kindsCalled, kindsOfWork } from "../../scenario/services/work.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import type { KnownKeys } from "../base/known-keys.ts";

@@ -1,6 +1,6 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
-import { NOTICED, shortestGoalMs } from "../../scenario/scale/pools.ts";
+import { NOTICED, shortestGoalMs } from "../../scenario/reasoning/scale/pools.ts";
 import { MessageWriter } from "../base/message-writer.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { NO_REGION, Stream, type StreamLines } from "../lines/stream.ts";

@@ -1,7 +1,12 @@
 import { group, sum } from "d3-array";
 import type { Federation } from "../../kernel/federation.ts";
-import { estimateLoad, estimateLowestLoad, type PartLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
+import {
+  estimateLoad,
+  estimateLowestLoad,
+  type PartLoad,
+  utilisationOf,
+} from "../../scenario/reasoning/flow/flow.ts";
 import type { SetIndex } from "../base/numbers.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { Partner } from "../services/partner.ts";

@@ -1,8 +1,8 @@
 /** Gives the queues of a set their autoscalers, and writes what these do into the timeline. */
 import { allDigitsText } from "../../result/number-text.ts";
-import { estimateLoad, rateOf } from "../../scenario/flow/flow.ts";
-import { withSteadyTraffic } from "../../scenario/flow/steady.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
+import { estimateLoad, rateOf } from "../../scenario/reasoning/flow/flow.ts";
+import { withSteadyTraffic } from "../../scenario/reasoning/flow/steady.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { BackOffice } from "../queues/back-office.ts";

@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import type { PartLoad } from "../../scenario/flow/flow.ts";
+import type { PartLoad } from "../../scenario/reasoning/flow/flow.ts";
 import type { ServersAtScale } from "../services/plans.ts";
 
 /**

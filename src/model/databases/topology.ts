@@ -2,7 +2,6 @@ import { greatest, max, range, sum } from "d3-array";
 import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
 import { ackTimeoutMs } from "../../scenario/databases/ack-timeout.ts";
-import { expectedWrites } from "../../scenario/databases/expected-writes.ts";
 import {
   firstRoles,
   type Instance,
@@ -15,6 +14,7 @@ import {
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import type { DatabaseSpec } from "../../scenario/parts/databases.ts";
 import { locationOfCampus } from "../../scenario/places/locations.ts";
+import { expectedWrites } from "../../scenario/reasoning/flow/expected-writes.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import { NEVER } from "../base/never.ts";

@@ -1,7 +1,7 @@
 import { doubleRing } from "../../kernel/enlarge.ts";
 import type { RandomStream } from "../../kernel/random.ts";
-import { BUFFERED_MIN } from "../../scenario/places/links.ts";
 import { PACKET_BYTES } from "../../scenario/places/tcp.ts";
+import { BUFFERED_MIN } from "../../scenario/reasoning/tested/links.ts";
 import { type Impairment, Impairments } from "../network/impairments.ts";
 import { Link, type LinkParams } from "../network/link.ts";
 import { during, type Steps } from "../network/step-function.ts";

@@ -1,7 +1,7 @@
 import { max, range, sum } from "d3-array";
 import { isOfDatabase } from "../../result/service-key.ts";
-import { reachOfSteps } from "../../scenario/failures/reach.ts";
 import { serversPerShard } from "../../scenario/places/service-places.ts";
+import { reachOfSteps } from "../../scenario/reasoning/failures/reach.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import type { RegionIndex } from "../base/numbers.ts";

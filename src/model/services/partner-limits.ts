@@ -1,4 +1,4 @@
-import { COARSE_BURST } from "../../scenario/scale/partners.ts";
+import { COARSE_BURST } from "../../scenario/reasoning/scale/partners.ts";
 import { Pool } from "../base/pool.ts";
 import { RateLimit } from "../base/rate-limit.ts";
 

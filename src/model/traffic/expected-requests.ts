@@ -1,5 +1,5 @@
 import type { Span } from "../../result/span.ts";
-import type { Wave } from "../../scenario/flow/rates.ts";
+import type { Wave } from "../../scenario/reasoning/flow/rates.ts";
 import type { Curve } from "./curve.ts";
 
 /** The number of requests is computed for times this far apart, and is linear between them [ms]. */

@@ -3,8 +3,8 @@ import { isOn } from "../../result/figures/budget-figures.ts";
 import { percentText, sizeText } from "../../result/number-text.ts";
 import { RESEND } from "../../scenario/defaults/omitted-keys.ts";
 import { activeFaults, isWithin, periodOfFault } from "../../scenario/names.ts";
-import { bytesOfStep } from "../../scenario/places/links.ts";
 import { furtherRounds } from "../../scenario/places/tcp.ts";
+import { bytesOfStep } from "../../scenario/reasoning/tested/links.ts";
 import type { AssumptionSource } from "./source.ts";
 
 /** Without TCP's rules, a lossy carrier delays a message of many packets no more than one packet. */

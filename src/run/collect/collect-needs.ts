@@ -3,8 +3,8 @@ import { withoutPlace } from "../../result/component-id.ts";
 import type { Need } from "../../result/parts/need.ts";
 import { roundedUp } from "../../result/parts/needs.ts";
 import type { Result } from "../../result/result.ts";
-import { cachesThatOutlive } from "../../scenario/notes/fault-notes.ts";
 import { assumedTimeoutMs } from "../../scenario/patience.ts";
+import { cachesThatOutlive } from "../../scenario/reasoning/notes/fault-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
 type Parts = Result["series"]["parts"];

@@ -1,8 +1,8 @@
 import { shakeGaps } from "../../model/assembly/clients.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Result } from "../../result/result.ts";
-import { followingRequests, peakLoadOf } from "../../scenario/checks/traffic.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
+import { followingRequests, peakLoadOf } from "../../scenario/traffic-outline.ts";
 
 /** The peaks of the traffic curves in the simulated period. Closed clients, earlier requests and operators make traffic differ from its curve. */
 export function collectPeaks({ params, nowMs }: WorldSnapshot): NonNullable<Result["curvePeakRps"]> {

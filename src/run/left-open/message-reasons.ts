@@ -50,7 +50,7 @@ export const REASONS = {
       queue,
       `${queue} messages were lost, but are not yet overdue when the run ends: set a longer \`run.drain\` to see whether they are repaired`,
     ),
-  wrongRecords: (queue: string) => about(queue, `records of ${queue} are still wrong when the run ends`),
+  stillWrong: (queue: string) => about(queue, `records of ${queue} are still wrong when the run ends`),
   caughtUpInDrain: (queue: string) =>
     about(
       queue,

@@ -117,7 +117,7 @@ export const goneMessages: Source = (budget, figure, run) => {
 
 export const neverRight: Source = (budget, _, run) => {
   const { name, caughtUpAtMs } = queueAtEnd(budget, run);
-  return caughtUpAtMs === null ? REASONS.wrongRecords(name) : undefined;
+  return caughtUpAtMs === null ? REASONS.stillWrong(name) : undefined;
 };
 
 /** With new messages, a queue takes longer to catch up. */

@@ -7,7 +7,7 @@ import { durationText } from "../../result/number-text.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
 import type { BudgetOn } from "../../scenario/budgets/budget-on.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
-import { commitsOfRequest } from "../../scenario/flow/commits-of-request.ts";
+import { commitsOfRequest } from "../../scenario/reasoning/flow/commits-of-request.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { isKeptWell } from "../budgets.ts";

@@ -1,10 +1,10 @@
 /** Chooses the period in which the trend of a backlog is measured: under the final traffic, and outside the backlog's own temporary faults. */
 import { max } from "d3-array";
 import { actsOn } from "../../result/fault-traits.ts";
-import { canReach } from "../../scenario/failures/fault-reach.ts";
-import { reachOfSteps, SETS } from "../../scenario/failures/reach.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
+import { canReach } from "../../scenario/reasoning/failures/fault-reach.ts";
+import { reachOfSteps, SETS } from "../../scenario/reasoning/failures/reach.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { requestsPiledUp } from "../fault-reach.ts";
 import type { ObservedRun } from "../observe/observed.ts";

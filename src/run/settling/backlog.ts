@@ -2,9 +2,14 @@ import { sum } from "d3-array";
 import { trafficCurve } from "../../model/assembly/traffic-curve.ts";
 import type { Curve } from "../../model/traffic/curve.ts";
 import type { Span } from "../../result/span.ts";
-import { estimateLoad, type PartLoad, partsOfFlow, utilisationOf } from "../../scenario/flow/flow.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import { accessServers } from "../../scenario/places/campus-weights.ts";
+import {
+  estimateLoad,
+  type PartLoad,
+  partsOfFlow,
+  utilisationOf,
+} from "../../scenario/reasoning/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 

@@ -1,7 +1,7 @@
-import { queueName, reachOfSteps } from "../../scenario/failures/reach.ts";
 import { activeActions } from "../../scenario/names.ts";
 import { namedSetting } from "../../scenario/parts/actions.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
+import { queueName, reachOfSteps } from "../../scenario/reasoning/failures/reach.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 import { isOwnPart } from "./steady-span.ts";

@@ -8,13 +8,13 @@ import { longestScaledWaitMs } from "../../model/queues/scaled-backlog.ts";
 import { limitedQueue } from "../../result/figures/target.ts";
 import type { Result } from "../../result/result.ts";
 import { allowedAgeOf } from "../../scenario/budgets/allowed-age.ts";
-import { busiestSetShare } from "../../scenario/failures/sets.ts";
-import { busyPlaces, estimateLowestLoad } from "../../scenario/flow/flow.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { KEDA, mostWorkingConsumers, queuesByName } from "../../scenario/parts/queues.ts";
 import { SCALING_TOLERANCE } from "../../scenario/parts/scaling-policies.ts";
+import { busiestSetShare } from "../../scenario/places/sets.ts";
+import { busyPlaces, estimateLowestLoad } from "../../scenario/reasoning/flow/flow.ts";
+import { workingConsumers } from "../../scenario/reasoning/sheet/resource.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
-import { workingConsumers } from "../../scenario/sheet/resource.ts";
 
 /** With fewer busy consumers on average, ten polls in a row find no message about once an hour, or more often. */
 const IDLE_BUSY = 0.5;

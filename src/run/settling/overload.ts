@@ -5,16 +5,6 @@ import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { architectureOf, byKind } from "../../scenario/by-kind.ts";
-import { admittedLoad } from "../../scenario/flow/admitted-load.ts";
-import { traverseCalls } from "../../scenario/flow/call-graph.ts";
-import { busyCores, type LoadEstimate, utilisationOf } from "../../scenario/flow/flow.ts";
-import { messagesTo, operationsOf } from "../../scenario/flow/operations.ts";
-import { regionShares } from "../../scenario/flow/region-shares.ts";
-import { inBusiestSetRps } from "../../scenario/flow/set-loads.ts";
-import { loadsByShard } from "../../scenario/flow/shard-loads.ts";
-import { meanMs } from "../../scenario/flow/times.ts";
-import type { OfferedLoad } from "../../scenario/flow/work-loads.ts";
-import { callGraphOf, maxWaiting } from "../../scenario/notes/notes-on-waiting.ts";
 import {
   mostWorkingConsumers,
   type QueueSpec,
@@ -22,9 +12,19 @@ import {
   queuesByName,
 } from "../../scenario/parts/queues.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
+import { admittedLoad } from "../../scenario/reasoning/flow/admitted-load.ts";
+import { busyCores, type LoadEstimate, utilisationOf } from "../../scenario/reasoning/flow/flow.ts";
+import { regionShares } from "../../scenario/reasoning/flow/region-shares.ts";
+import { inBusiestSetRps } from "../../scenario/reasoning/flow/set-loads.ts";
+import { loadsByShard } from "../../scenario/reasoning/flow/shard-loads.ts";
+import type { OfferedLoad } from "../../scenario/reasoning/flow/work-loads.ts";
+import { callGraphOf, maxWaiting } from "../../scenario/reasoning/notes/notes-on-waiting.ts";
 import { withoutPartsGivenUp } from "../../scenario/rungs.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
+import { traverseCalls } from "../../scenario/services/call-graph.ts";
+import { messagesTo, operationsOf } from "../../scenario/services/operations.ts";
 import { shardNoun } from "../../scenario/services/shards.ts";
+import { meanMs } from "../../scenario/services/times.ts";
 import { callsOfAccess, callsOfService, serverCount, serviceOf } from "../../scenario/services/work.ts";
 import type { Doubt } from "../left-open/doubt.ts";
 import { type Demand, demandsOf } from "./demand.ts";

@@ -1,10 +1,10 @@
 import { sum } from "d3-array";
 import { instancesOf } from "../../scenario/databases/instances.ts";
-import type { LoadEstimate } from "../../scenario/flow/flow.ts";
-import { commitsOf } from "../../scenario/flow/operations.ts";
-import { perSetRps } from "../../scenario/flow/set-loads.ts";
 import { mainLine } from "../../scenario/places/locations.ts";
+import type { LoadEstimate } from "../../scenario/reasoning/flow/flow.ts";
+import { perSetRps } from "../../scenario/reasoning/flow/set-loads.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { commitsOf } from "../../scenario/services/operations.ts";
 
 /** The writes that each replica gets, and those that it can apply and that its line can carry. The log has room for any backlog. */
 export const replicasAsked = (scenario: Scenario, flow: LoadEstimate) => [

@@ -1,8 +1,13 @@
 import { sum } from "d3-array";
 import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
-import { busyCores, busyPlaces, estimateLowestLoad, type LoadEstimate } from "../../scenario/flow/flow.ts";
 import { totalOf } from "../../scenario/parts/access.ts";
+import {
+  busyCores,
+  busyPlaces,
+  estimateLowestLoad,
+  type LoadEstimate,
+} from "../../scenario/reasoning/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { groupCount } from "../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../scenario/services/work.ts";

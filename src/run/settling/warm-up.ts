@@ -1,9 +1,9 @@
 /** How much a run simulates before its measured time, if that begins in the middle of the scenario. */
 import { min } from "d3-array";
 import { durationText } from "../../result/number-text.ts";
-import { budgetOnBacklog, isRemembered } from "../../scenario/failures/remembered-faults.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import { faultTarget, faultText } from "../../scenario/parts/faults.ts";
+import { budgetOnBacklog, isRemembered } from "../../scenario/reasoning/failures/remembered-faults.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { warmUpFor } from "./backlog.ts";
 

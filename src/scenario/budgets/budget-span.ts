@@ -1,6 +1,6 @@
 import { figureHas } from "../../result/figures/budget-figures.ts";
 import type { Span } from "../../result/span.ts";
-import { contradiction, type Finding } from "../checks/finding.ts";
+import { contradiction, type Finding } from "../finding.ts";
 import { faultSpan, hasNoEnd } from "../names.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import { drainMs } from "../patience.ts";

@@ -1,6 +1,6 @@
 import { isOn } from "../../result/figures/budget-figures.ts";
 import { OUTCOMES } from "../../result/figures/figure-groups.ts";
-import { listedNames } from "../checks/finding.ts";
+import { listedNames } from "../finding.ts";
 import type { Scenario } from "../scenario.ts";
 
 /** The requests whose answers these budgets demand: names, "core" or "whole". */

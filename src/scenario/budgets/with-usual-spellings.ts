@@ -8,8 +8,6 @@
  * A quantile that cannot be judged as written gets a warning, in the key `doubt`. Invalid input is left for the schema to report.
  */
 import { figuresWithKey } from "../parts/budgets.ts";
-import { childOf, locatedAt, nodeAt, type SourceNode, withValue } from "../read/located.ts";
-import { duration, isQuantity } from "../units/unit.ts";
 import {
   hasKey,
   MAXIMUM,
@@ -18,7 +16,9 @@ import {
   withEnoughSamples,
   withoutKeys,
   withUsualQuantile,
-} from "./written-quantile.ts";
+} from "../schema/written-quantile.ts";
+import { childOf, locatedAt, nodeAt, type SourceNode, withValue } from "../text/located.ts";
+import { duration, isQuantity } from "../units/unit.ts";
 
 export function withUsualSpellings(tree: SourceNode): SourceNode {
   const budgets = nodeAt(tree, ["budgets"]);

@@ -1,12 +1,12 @@
 import { nearest } from "../../result/text/nearest.ts";
+import { contradiction, type Finding } from "../finding.ts";
 import { namedSetting, namedSettings, settingOfQueue } from "../parts/actions.ts";
-import { quoted } from "../read/located.ts";
 import type { Action, Scenario, Switch } from "../scenario.ts";
 import { customNamesIn } from "../schema/custom-names.ts";
 import { hasNewOrders } from "../services/cells.ts";
 import { needsSets } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
-import { contradiction, type Finding } from "./finding.ts";
+import { quoted } from "../text/located.ts";
 
 /** Actions and switches must change existing parts, at a time within the run. */
 export function checkActions(scenario: Scenario): Finding[] {

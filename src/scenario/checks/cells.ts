@@ -1,13 +1,13 @@
-import { operationsOf } from "../flow/operations.ts";
+import { contradiction, type Finding, type KeyPath } from "../finding.ts";
 import { setCount } from "../names.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { hostsOfCells } from "../places/cell-places.ts";
 import { namedServers } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { reachOf } from "../services/cells.ts";
+import { operationsOf } from "../services/operations.ts";
 import { hasCells, isInCells } from "../services/shards.ts";
 import { listsOf, type ServiceSpec, serviceOf } from "../services/work.ts";
-import { contradiction, type Finding, type KeyPath } from "./finding.ts";
 
 /** Each cell needs a server, and each call to a cell needs a single set that it belongs to. */
 export function checkCells(scenario: Scenario): Finding[] {

@@ -1,3 +1,4 @@
+import { contradiction, type Finding, type KeyPath } from "../finding.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import type { Scenario } from "../scenario.ts";
 import { share } from "../units/unit.ts";
@@ -6,7 +7,6 @@ import { checkBudgets } from "./budgets.ts";
 import { checkCells } from "./cells.ts";
 import { checkDatabases } from "./databases.ts";
 import { checkFaults } from "./faults.ts";
-import { contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { checkLimits, checkOverload, checkPlaces, checkPrices } from "./limits.ts";
 import { checkLines } from "./lines.ts";
 import { checkNamedShards } from "./named-shards.ts";

@@ -4,12 +4,12 @@ import { isJsonRecord } from "../../result/resolved.ts";
 import { instancesHit, instancesOf } from "../databases/instances.ts";
 import { callsWithSource, queryKind } from "../databases/queries.ts";
 import { allReplicas } from "../databases/replica-names.ts";
+import { badReference, contradiction, type Finding, type KeyPath } from "../finding.ts";
 import { idcIds } from "../names.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
 import { campusesWithServers } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
-import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { checkVerbs } from "./verbs.ts";
 
 /** Databases need queries, and the replicas that their keys, their callers and their faults rely on. */

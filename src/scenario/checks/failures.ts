@@ -1,8 +1,8 @@
-import { allFailures, type Failure, failuresNamed } from "../failures/catalogue.ts";
-import { FAILURE_GROUPS } from "../failures/modes.ts";
-import { GATE_MODES, gateEntries } from "../failures/required.ts";
+import { badReference, contradiction, type Finding, type KeyPath } from "../finding.ts";
+import { allFailures, type Failure, failuresNamed } from "../reasoning/failures/catalogue.ts";
+import { FAILURE_GROUPS } from "../reasoning/failures/modes.ts";
+import { GATE_MODES, gateEntries } from "../reasoning/failures/required.ts";
 import type { Scenario } from "../scenario.ts";
-import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 
 /** Each entry of the gate must name a failure of this system, or it would pass untested. The rest of the scenario must be valid. */
 export function checkFailures(scenario: Scenario): Finding[] {

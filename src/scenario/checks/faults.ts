@@ -1,4 +1,5 @@
 import { hasTrait } from "../../result/fault-traits.ts";
+import { badReference, contradiction, type Finding, type KeyPath } from "../finding.ts";
 import { homesOfSets, idcIds, setNames } from "../names.ts";
 import { neededOf } from "../parts/faults.ts";
 import { mostConsumers, queuesByName } from "../parts/queues.ts";
@@ -6,7 +7,6 @@ import type { Fault, Scenario } from "../scenario.ts";
 import { customNamesIn } from "../schema/custom-names.ts";
 import { choiceText } from "../schema/leaf.ts";
 import { ACCESS, callsOfAccess, callsOfService, listsOf } from "../services/work.ts";
-import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 
 /** Faults must affect existing parts, at a time within the run. */
 export function checkFaults(scenario: Scenario): Finding[] {

@@ -1,3 +1,4 @@
+import { contradiction, type Finding, type KeyPath, listedNames } from "../finding.ts";
 import { setCount } from "../names.ts";
 import type { Overload } from "../parts/overload.ts";
 import { CONSUMERS_MAX, queuesByName } from "../parts/queues.ts";
@@ -7,7 +8,6 @@ import { orderOf, planOfRung } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Price } from "../units/price.ts";
 import { duration, NO_LIMIT } from "../units/unit.ts";
-import { contradiction, type Finding, type KeyPath, listedNames } from "./finding.ts";
 import { valuesPerMs } from "./result-size.ts";
 
 const DAY_MS = 86_400_000;

@@ -1,5 +1,5 @@
+import { contradiction, type Finding, type KeyPath } from "../finding.ts";
 import type { Scenario } from "../scenario.ts";
-import { contradiction, type Finding, type KeyPath } from "./finding.ts";
 
 type Pair = readonly [string, string];
 

@@ -1,8 +1,8 @@
 import { hasTrait } from "../../result/fault-traits.ts";
+import { contradiction, type Finding } from "../finding.ts";
 import { placesOfCells } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells, namedShard } from "../services/shards.ts";
-import { contradiction, type Finding } from "./finding.ts";
 
 /** The shard or cell that a fault names must be one of its service. */
 export const checkNamedShards = (scenario: Scenario): Finding[] =>

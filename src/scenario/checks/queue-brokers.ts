@@ -1,6 +1,6 @@
+import { contradiction, type Finding } from "../finding.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
-import { contradiction, type Finding } from "./finding.ts";
 
 /** Only a queue with partitions has in-sync replicas, and no more than it has brokers. */
 export function checkQueueBrokers({ queues }: Scenario): Finding[] {

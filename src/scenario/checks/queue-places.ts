@@ -1,8 +1,8 @@
+import type { Finding } from "../finding.ts";
+import { contradiction } from "../finding.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { regionOfCampus } from "../places/locations.ts";
 import type { Scenario } from "../scenario.ts";
-import type { Finding } from "./finding.ts";
-import { contradiction } from "./finding.ts";
 
 /** The campuses of a queue must differ, and be in one region: brokers do not replicate over lines. */
 export function checkQueuePlaces(scenario: Scenario): Finding[] {

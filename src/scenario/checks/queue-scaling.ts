@@ -1,8 +1,8 @@
+import { contradiction, type Finding } from "../finding.ts";
 import { setCount } from "../names.ts";
 import { CONSUMERS_MAX, firstConsumers, ownQueues, type QueueSpec, queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
 import { NO_LIMIT } from "../units/unit.ts";
-import { contradiction, type Finding } from "./finding.ts";
 
 /** An autoscaler of consumers begins with a number of them, and its limits count like that number. */
 export function checkQueueScaling(scenario: Scenario): Finding[] {

@@ -1,18 +1,18 @@
 import type { z } from "zod";
 import { ALL_SETS } from "../budgets/set-databases.ts";
 import { architectureOf, byKind } from "../by-kind.ts";
+import { badReference, contradiction, type Finding, type KeyPath } from "../finding.ts";
 import { type LabScenario, packetsOf } from "../lab/lab-scenario.ts";
 import { faultNames, idcIds, setNames } from "../names.ts";
 import { BANK } from "../parts/bank.ts";
 import { isBuiltIn, QUEUES, queuesByName } from "../parts/queues.ts";
 import { curvesOf } from "../parts/traffic.ts";
-import { quoted } from "../read/located.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
 import { type ArchitectureTarget, type LabTarget, type Target, targetNoun } from "../schema/leaf.ts";
 import { elementOf, isPair, leafOf, membersOf, ownMember, shorthandOf } from "../schema/schema-walk.ts";
 import { ACCESS } from "../services/work.ts";
 import { hasOnlyCustomRequests, reportedSteps } from "../steps.ts";
-import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
+import { quoted } from "../text/located.ts";
 
 type Schema = z.core.$ZodType;
 

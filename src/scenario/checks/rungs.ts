@@ -1,8 +1,8 @@
 import { memberId } from "../../result/component-id.ts";
+import { badReference, contradiction, type Finding, type KeyPath } from "../finding.ts";
 import { planOfRung, type Rung, watchable } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import { choiceText } from "../schema/leaf.ts";
-import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 
 /** A ladder stores its rungs in the bits of a number. */
 const RUNGS_MAX = 31;

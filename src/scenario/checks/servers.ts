@@ -1,8 +1,8 @@
+import { badReference, contradiction, type Finding } from "../finding.ts";
 import { campusWeights } from "../places/campus-weights.ts";
-import { quoted } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
+import { quoted } from "../text/located.ts";
 import { count as countUnit } from "../units/unit.ts";
-import { badReference, contradiction, type Finding } from "./finding.ts";
 
 const AT = ["access", "servers"];
 const SERVERS_MAX = 100_000;

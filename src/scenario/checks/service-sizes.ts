@@ -1,10 +1,10 @@
 import { sum } from "d3-array";
+import { badReference, contradiction, type Finding, type KeyPath } from "../finding.ts";
 import { idcIds } from "../names.ts";
 import { type ServerCounts, totalOf } from "../parts/access.ts";
 import { campusesIn, namedCampuses, namedServers, serversPerShard } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
-import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 
 /** Maximum number of servers of a service. */
 export const SERVERS_MAX = 100_000;

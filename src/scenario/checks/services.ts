@@ -2,14 +2,14 @@ import { sum } from "d3-array";
 import { segmentsOf } from "../../result/component-id.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { queryKind } from "../databases/queries.ts";
-import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
-import { callsOf } from "../flow/operations.ts";
+import { badReference, contradiction, type Finding, type KeyPath } from "../finding.ts";
 import type { ServiceWork } from "../parts/services.ts";
 import { KEYS_OF_POOL } from "../parts/services.ts";
 import { campusesOfCache, regionOfCampus } from "../places/locations.ts";
 import { namedServers } from "../places/service-places.ts";
-import { quoted } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
+import { type CallGraph, traverseCalls } from "../services/call-graph.ts";
+import { callsOf } from "../services/operations.ts";
 import {
   callsOfKinds,
   callsOfService,
@@ -21,8 +21,8 @@ import {
   type ServiceSpecs,
   serviceOf,
 } from "../services/work.ts";
+import { quoted } from "../text/located.ts";
 import { count } from "../units/unit.ts";
-import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { checkOverload } from "./limits.ts";
 import { checkSizes } from "./service-sizes.ts";
 import { checkVerbs } from "./verbs.ts";

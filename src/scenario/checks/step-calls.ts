@@ -1,6 +1,6 @@
+import { contradiction, type Finding } from "../finding.ts";
 import type { Scenario } from "../scenario.ts";
 import { asksSet, callsOfKinds, kindsOfWork } from "../services/work.ts";
-import { contradiction, type Finding } from "./finding.ts";
 
 /** Services that are called before a step must not use sets, because the step itself calls its packet's set. */
 export function checkStepCalls({ chain, services = {} }: Scenario): Finding[] {

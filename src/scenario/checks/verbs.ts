@@ -1,4 +1,4 @@
-import { contradiction, type Finding, type KeyPath } from "./finding.ts";
+import { contradiction, type Finding, type KeyPath } from "../finding.ts";
 
 /**
  * Each element of `does` has exactly one verb, and only keys that belong to it.

@@ -1,9 +1,9 @@
+import { badReference, type Finding } from "../finding.ts";
 import { namesOfParts, setNames } from "../names.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { PEOPLE } from "../parts/words.ts";
 import type { Scenario } from "../scenario.ts";
 import { reportedSteps } from "../steps.ts";
-import { badReference, type Finding } from "./finding.ts";
 
 /** `words` may only name parts and requests of the scenario. Other entries would have no effect. */
 export function checkWords(scenario: Scenario): Finding[] {

@@ -1,7 +1,7 @@
 import { segmentsOf } from "../../result/component-id.ts";
-import { callsOf, type Operation, type WorkStep } from "../flow/operations.ts";
 import type { ReadSource } from "../parts/services.ts";
 import type { Scenario } from "../scenario.ts";
+import { callsOf, type Operation, type WorkStep } from "../services/operations.ts";
 import { fallbackOf, kindsOfWork, serviceOf } from "../services/work.ts";
 
 /** Whether a call, such as "db/order", is among a database's reads or its writes; undefined if it goes to no database. */

@@ -1,8 +1,8 @@
-import { callsOf } from "../flow/operations.ts";
 import type { ReadSource } from "../parts/services.ts";
 import { regionOfCampus } from "../places/locations.ts";
 import { campusesOfService } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
+import { callsOf } from "../services/operations.ts";
 import { listsOf, type ServiceSpec, serviceOf } from "../services/work.ts";
 import { distancesFrom, firstRoles, instancesOf, instancesServing } from "./instances.ts";
 import { queryKind } from "./queries.ts";

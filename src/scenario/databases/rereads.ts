@@ -1,6 +1,6 @@
-import { type Operation, operationsOf, singleCalls, type WorkStep } from "../flow/operations.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
+import { type Operation, operationsOf, singleCalls, type WorkStep } from "../services/operations.ts";
 import { kindsOfWork, serviceOf } from "../services/work.ts";
 import { queryKind } from "./queries.ts";
 

@@ -1,8 +1,8 @@
 import { least } from "d3-array";
 import { figureHas, isOn } from "../../result/figures/budget-figures.ts";
 import { ALLOWED_LAG } from "../parts/queues.ts";
-import { childOf, type SourceNode } from "../read/located.ts";
-import { wordAt } from "../read/merge.ts";
+import { wordAt } from "../schema/merge.ts";
+import { childOf, type SourceNode } from "../text/located.ts";
 import { duration, isQuantity } from "../units/unit.ts";
 
 /**

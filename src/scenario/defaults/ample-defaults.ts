@@ -3,10 +3,10 @@
  * powers of ten, so small systems keep the usual defaults, and similar loads get equal sizes.
  */
 import { max, sum } from "d3-array";
-import { estimateLoad, utilisationOf } from "../flow/flow.ts";
-import { begunIn, requestsInBusiestSecond } from "../flow/rates.ts";
 import { totalOf } from "../parts/access.ts";
-import { bytesOfStep, linksInUse } from "../places/links.ts";
+import { estimateLoad, utilisationOf } from "../reasoning/flow/flow.ts";
+import { begunIn, requestsInBusiestSecond } from "../reasoning/flow/rates.ts";
+import { bytesOfStep, linksInUse } from "../reasoning/tested/links.ts";
 import type { Scenario } from "../scenario.ts";
 import {
   ACCESS_SERVERS,
@@ -16,7 +16,7 @@ import {
   isUndescribed,
   lineKey,
   type Way,
-} from "./undescribed-sizes.ts";
+} from "../undescribed-sizes.ts";
 
 /** Minimum capacity as a multiple of the peak. It leaves room for retries, and for the users of a lost data centre. */
 const SPARE = 10;

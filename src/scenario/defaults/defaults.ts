@@ -3,6 +3,8 @@ import type { z } from "zod";
 import { memberId, segmentsOf } from "../../result/component-id.ts";
 import { hasTrait } from "../../result/fault-traits.ts";
 import { PLACES_MAX } from "../parts/regions.ts";
+import { mergeNodes, wordAt } from "../schema/merge.ts";
+import { leafOf, membersOf, ownMember } from "../schema/schema-walk.ts";
 import {
   childOf,
   defaultList,
@@ -13,9 +15,7 @@ import {
   nodesIn,
   placeOf,
   type SourceNode,
-} from "../read/located.ts";
-import { mergeNodes, wordAt } from "../read/merge.ts";
-import { leafOf, membersOf, ownMember } from "../schema/schema-walk.ts";
+} from "../text/located.ts";
 import { impliedLag } from "./allowed-lag.ts";
 import { queueNames, withOnlyQueue } from "./only-queue.ts";
 
@@ -252,9 +252,6 @@ function withoutAddedMembers(tree: LocatedMap): LocatedMap {
   for (const key of ["lines", "routes"]) if (members.get(key)?.keyAt.byDefault) members.delete(key);
   return { ...tree, members };
 }
-
-/** The values of `defaults`, which sets the meaning of omitted keys. */
-export const DEFAULTS = ["gala", "neutral"] as const;
 
 /**
  * The values of omitted keys under `defaults: neutral`, in the file language: a present-day system in one region, without the gala. All other keys

@@ -1,7 +1,7 @@
 import { withBatches, withFirstConsumers } from "../parts/queues.ts";
-import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
+import { isWritten, nodeAt, type SourceNode } from "../text/located.ts";
 import { withoutIdlePrice } from "./idle-price.ts";
 
 /** Adds defaults that depend on other keys of the same part: the batches of queues, what autoscalers measure, where their servers and consumers begin, the queues and health checks of services, and whether their pools wait. */

@@ -1,5 +1,5 @@
-import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
+import { isWritten, nodeAt, type SourceNode } from "../text/located.ts";
 
 /** Whether a file prices access servers without counting them. Under `defaults: neutral`, their default number only means "enough". */
 const pricesUncounted = ({ defaults }: Scenario, tree: SourceNode): boolean =>

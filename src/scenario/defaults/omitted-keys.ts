@@ -1,17 +1,17 @@
 import { hasTrait } from "../../result/fault-traits.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
-import { operationsOf, type WorkStep } from "../flow/operations.ts";
+import { keysOfImplied } from "../implied-components.ts";
 import { activeFaults } from "../names.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { customTraffic } from "../parts/traffic.ts";
 import { usualCallTimeout } from "../patience.ts";
-import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
+import { operationsOf, type WorkStep } from "../services/operations.ts";
 import { kindsOfWork } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
+import { isWritten, nodeAt, type SourceNode } from "../text/located.ts";
+import { undescribedSizes } from "../undescribed-sizes.ts";
 import { share } from "../units/unit.ts";
-import { keysOfImplied } from "./implied-components.ts";
-import { undescribedSizes } from "./undescribed-sizes.ts";
 
 /** Keys whose defaults can decide a verdict, so that verdicts name them if the file omits them. */
 const OF_USERS = ["client.retries", "client.timeout", "run.drain"];

@@ -1,6 +1,6 @@
 import { figuresWithKey } from "../parts/budgets.ts";
-import { childOf, keysOf, locatedAt, type SourceNode } from "../read/located.ts";
-import { wordAt } from "../read/merge.ts";
+import { wordAt } from "../schema/merge.ts";
+import { childOf, keysOf, locatedAt, type SourceNode } from "../text/located.ts";
 
 /** The names under `queues` that are queues, and not settings of all queues. */
 export const queueNames = (tree: SourceNode): string[] =>

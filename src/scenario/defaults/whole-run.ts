@@ -1,5 +1,5 @@
-import { type LocatedMember, locatedAt, type SourceNode } from "../read/located.ts";
-import { wordAt } from "../read/merge.ts";
+import { wordAt } from "../schema/merge.ts";
+import { type LocatedMember, locatedAt, type SourceNode } from "../text/located.ts";
 import { type Clock, parseMoment } from "../units/clock.ts";
 import { isQuantity } from "../units/unit.ts";
 

@@ -1,11 +1,11 @@
 import type { Overrides } from "../../result/override-path.ts";
+import { schemaOf } from "../checks/check-tree.ts";
 import { InputError } from "../input-error.ts";
 import { overriddenTree } from "../load.ts";
 import { formatProblem } from "../problem.ts";
-import { keysOf, nodeAt, type SourceNode } from "../read/located.ts";
-import { schemaOf } from "../schema/check-tree.ts";
 import { schemaAt } from "../schema/issues.ts";
 import { leafOf } from "../schema/schema-walk.ts";
+import { keysOf, nodeAt, type SourceNode } from "../text/located.ts";
 import type { EditedText, Path } from "./edited-text.ts";
 import { treeOfValue, valueOfTree } from "./file-values.ts";
 

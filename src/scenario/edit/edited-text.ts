@@ -12,11 +12,12 @@ import {
   type YAMLSeq,
 } from "yaml";
 import { isJsonRecord } from "../../result/resolved.ts";
-import { spelledLike } from "../budgets/overridden-budget.ts";
 import { InputError } from "../input-error.ts";
-import { withValue } from "../read/located.ts";
-import { withPlainBlanks } from "../read/odd-text.ts";
-import { keyText } from "../read/parse-yaml.ts";
+import { spelledLike } from "../schema/overridden-budget.ts";
+import { flowText, itemText, scalarText } from "../text/flow-text.ts";
+import { withValue } from "../text/located.ts";
+import { withPlainBlanks } from "../text/odd-text.ts";
+import { keyText } from "../text/parse-yaml.ts";
 import {
   type FileValues,
   fileValues,
@@ -26,7 +27,6 @@ import {
   treeOfValue,
   valueOfTree,
 } from "./file-values.ts";
-import { flowText, itemText, scalarText } from "./flow-text.ts";
 import { asJsonText, isJsonText } from "./json-text.ts";
 import {
   endOf,

@@ -3,12 +3,12 @@ import { z } from "zod";
 import { canonicalJson, type Json } from "../../result/json/canonical-json.ts";
 import { keyOrderOf } from "../../result/key-order.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
+import { schemaOf } from "../checks/check-tree.ts";
 import { extendedBy } from "../read/extend.ts";
-import { locatedAt, plainValue, type SourceNode } from "../read/located.ts";
-import { haveIds } from "../read/merge.ts";
-import { nodeReader, parsedText } from "../read/parse-yaml.ts";
-import { schemaOf } from "../schema/check-tree.ts";
 import { schemaAt } from "../schema/issues.ts";
+import { haveIds } from "../schema/merge.ts";
+import { locatedAt, plainValue, type SourceNode } from "../text/located.ts";
+import { nodeReader, parsedText } from "../text/parse-yaml.ts";
 
 /** The values of a text, as the loader reads them before it adds defaults. */
 export interface FileValues {

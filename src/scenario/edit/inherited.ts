@@ -1,8 +1,8 @@
 import { dirname, isAbsolute, join } from "node:path";
+import { schemaOf } from "../checks/check-tree.ts";
 import { readExtended } from "../read/extend.ts";
 import type { FilesRead } from "../read/files-read.ts";
-import { type LocatedScalar, locatedAt, nodesIn, type SourceNode, withValue } from "../read/located.ts";
-import { schemaOf } from "../schema/check-tree.ts";
+import { type LocatedScalar, locatedAt, nodesIn, type SourceNode, withValue } from "../text/located.ts";
 import { valueOfTree } from "./file-values.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { visit } from "yaml";
-import { keyText, parsedText } from "../read/parse-yaml.ts";
+import { keyText, parsedText } from "../text/parse-yaml.ts";
 import { endOf, type Splice, spliced, startOf } from "./spans.ts";
 
 /** Whether a file is JSON. An empty map counts as YAML. */

@@ -2,7 +2,8 @@ import { memberId } from "../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
 import { REPLICAS_MAX } from "../parts/databases.ts";
-import { type Edit, type Path, remove, set } from "./edit.ts";
+import type { Edit, Path } from "../problem.ts";
+import { remove, set } from "./edit.ts";
 import { allCampuses, campusFor } from "./places.ts";
 import { listOf, namesAt, recordOf, stepsOf, type Translate, valueAt, wordOf } from "./written.ts";
 

@@ -1,5 +1,6 @@
 import { listText } from "../../result/text/listed.ts";
-import { flowText, itemText, scalarText } from "../edit/flow-text.ts";
+import type { Edit, Path } from "../problem.ts";
+import { flowText, itemText, scalarText } from "../text/flow-text.ts";
 import {
   keysOf,
   locatedAt,
@@ -8,15 +9,7 @@ import {
   plainValue,
   type SourceNode,
   withValue,
-} from "../read/located.ts";
-
-/** Keys, and places in lists, from the top of the file to a value. */
-export type Path = readonly (string | number)[];
-
-/** A change of a scenario file: a new value, a new last element of a list, or the removal of a key. */
-export type Edit =
-  | { readonly kind: "set" | "add"; readonly path: Path; readonly value: unknown }
-  | { readonly kind: "remove"; readonly path: Path };
+} from "../text/located.ts";
 
 export const set = (path: Path, value: unknown): Edit => ({ kind: "set", path, value });
 export const add = (path: Path, value: unknown): Edit => ({ kind: "add", path, value });

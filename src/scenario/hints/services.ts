@@ -1,8 +1,9 @@
 import { memberId } from "../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 import { withoutUndefined } from "../../result/without-undefined.ts";
+import type { Edit } from "../problem.ts";
 import { count, duration } from "../units/unit.ts";
-import { add, type Edit, remove, set } from "./edit.ts";
+import { add, remove, set } from "./edit.ts";
 import {
   amountOf,
   calleeOf,

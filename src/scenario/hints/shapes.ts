@@ -1,4 +1,5 @@
 import type { Problem } from "../problem.ts";
+import { wordAt } from "../schema/merge.ts";
 import {
   childOf,
   foundText,
@@ -9,8 +10,7 @@ import {
   quoted,
   type SourceNode,
   withValue,
-} from "../read/located.ts";
-import { wordAt } from "../read/merge.ts";
+} from "../text/located.ts";
 import { set } from "./edit.ts";
 import type { Hint } from "./written.ts";
 

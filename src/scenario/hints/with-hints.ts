@@ -1,8 +1,8 @@
 import { isLabTree } from "../by-kind.ts";
-import type { Problem } from "../problem.ts";
-import { childOf, nodeAt, plainValue, type SourceNode } from "../read/located.ts";
-import { wordAt } from "../read/merge.ts";
-import { editsText, type Path, withEdit } from "./edit.ts";
+import type { Path, Problem } from "../problem.ts";
+import { wordAt } from "../schema/merge.ts";
+import { childOf, nodeAt, plainValue, type SourceNode } from "../text/located.ts";
+import { editsText, withEdit } from "./edit.ts";
 import { hasWord, OTHER_WORDS, type OtherWord } from "./other-words.ts";
 import { reshapedFile } from "./shapes.ts";
 import { type Hint, recordOf, valueAt, type Written, wordOf } from "./written.ts";

@@ -1,7 +1,8 @@
 import { ownerOf } from "../../result/component-id.ts";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
+import type { Edit, Path } from "../problem.ts";
 import { duration, isQuantity, type Unit } from "../units/unit.ts";
-import { type Edit, type Path, remove, set } from "./edit.ts";
+import { remove, set } from "./edit.ts";
 
 /** What a file has at a wrong place. Any of its values may be of any type. */
 export interface Written {

@@ -1,5 +1,5 @@
 import { nearest } from "../../result/text/nearest.ts";
-import { listedNames } from "../checks/finding.ts";
+import { listedNames } from "../finding.ts";
 import { unitIn } from "./load-test.ts";
 import type { DataTable, WrongMember } from "./table.ts";
 import { unitWord } from "./unit-word.ts";

@@ -1,4 +1,4 @@
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import { splitUnit } from "./column.ts";
 import { missingNames } from "./load-test.ts";
 import { isSummaryLabel } from "./summary-labels.ts";

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import { tryParseJson } from "./json-lines.ts";
 
 /** A member by which a server says that its response lacks data. The test also gets the object that has the member. */

@@ -1,5 +1,5 @@
-import { listedNames } from "../checks/finding.ts";
-import { type LocatedMember, type LocatedScalar, quoted, type SourceNode } from "../read/located.ts";
+import { listedNames } from "../finding.ts";
+import { type LocatedMember, type LocatedScalar, quoted, type SourceNode } from "../text/located.ts";
 import { shiftDecimal } from "../units/decimal.ts";
 import { isQuantity, type Unit } from "../units/unit.ts";
 import { columnsNamed, findColumn, type TableColumn, tableColumns } from "./column.ts";

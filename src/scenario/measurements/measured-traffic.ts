@@ -1,5 +1,5 @@
 import { median, pairs, sum } from "d3-array";
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import { locustNotes } from "./closed-users.ts";
 import { columnsNamed, type TableColumn, tableColumns } from "./column.ts";
 import { looksLikeCounter } from "./counter.ts";

@@ -1,5 +1,5 @@
 import type { Problem } from "../problem.ts";
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import { plainDecimal, shiftDecimal } from "../units/decimal.ts";
 import type { TableColumn } from "./column.ts";
 import { type DataTable, type TableError, type TableRow, wrongCell } from "./table.ts";

@@ -1,5 +1,5 @@
 import { bisectLeft, bisectRight, min } from "d3-array";
-import type { TextPart } from "../read/read-parts.ts";
+import type { TextPart } from "../text/read-parts.ts";
 import type { Clock } from "../units/clock.ts";
 import { parseZone } from "../units/zone.ts";
 import { loadTest } from "./load-test.ts";

@@ -1,6 +1,6 @@
 import { CsvError, parse } from "csv-parse/sync";
 import { ALIKE_MAX, type Problem } from "../problem.ts";
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import { isValue, tableFromRows } from "./header.ts";
 import { withoutPreamble } from "./preamble.ts";
 import { type DataTable, type TableError, type TableRow, tableError } from "./table.ts";

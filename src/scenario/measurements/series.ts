@@ -1,4 +1,4 @@
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import type { TableColumn } from "./column.ts";
 import { isRunningTotal } from "./counter.ts";
 import { isLocustTotal } from "./locust.ts";

@@ -1,4 +1,4 @@
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import { type DataTable, type SkippedLines, type TableError, type TableRow, tableError } from "./table.ts";
 
 const SHOWN_MAX = 3;

@@ -1,5 +1,5 @@
 import type { Problem } from "../problem.ts";
-import type { Place } from "../read/located.ts";
+import type { Place } from "../text/located.ts";
 
 /** A table as spreadsheets, load generators and monitoring save it. */
 export interface DataTable {

@@ -1,4 +1,4 @@
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import type { Clock } from "../units/clock.ts";
 import { parseZone } from "../units/zone.ts";
 import { findColumn, type TableColumn, tableColumns } from "./column.ts";

@@ -1,5 +1,5 @@
 import { extent, median, pairs, sum } from "d3-array";
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import { type Clock, parseMoment } from "../units/clock.ts";
 import { duration, isQuantity } from "../units/unit.ts";
 import { type Dated, ORDERS, parseDate, parseTime } from "./parse-date.ts";

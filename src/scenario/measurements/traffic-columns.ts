@@ -1,6 +1,6 @@
 import { nearest } from "../../result/text/nearest.ts";
-import { listedNames } from "../checks/finding.ts";
-import { quoted } from "../read/located.ts";
+import { listedNames } from "../finding.ts";
+import { quoted } from "../text/located.ts";
 import { columnsNamed, findColumn, type TableColumn } from "./column.ts";
 import { figureIn, INSTANCE_LABELS, labelsOf } from "./figure.ts";
 import { isLocustTotal } from "./locust.ts";

@@ -1,6 +1,6 @@
 import { median } from "d3-array";
 import { percentText } from "../../result/number-text.ts";
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import type { TableColumn } from "./column.ts";
 import type { SeriesOver } from "./series.ts";
 import type { DataTable } from "./table.ts";

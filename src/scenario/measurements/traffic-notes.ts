@@ -1,6 +1,6 @@
 import { median, pairs } from "d3-array";
 import { durationText } from "../../result/number-text.ts";
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import type { TableColumn } from "./column.ts";
 import { type ColumnValues, isMissing, type SeriesOver } from "./series.ts";
 import { type Period, type PeriodValue, rowPeriods } from "./spans.ts";

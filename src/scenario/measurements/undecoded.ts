@@ -1,4 +1,4 @@
-import { quoted } from "../read/located.ts";
+import { quoted } from "../text/located.ts";
 import { containsWord } from "./request-names.ts";
 import { type DataTable, type TableError, type TableRow, wrongCell } from "./table.ts";
 

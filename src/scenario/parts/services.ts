@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { addProblem } from "../problem.ts";
-import { quoted } from "../read/located.ts";
 import { remember } from "../remember.ts";
 import {
   type CustomNames,
@@ -32,6 +31,7 @@ import {
   role,
   text,
 } from "../schema/leaf.ts";
+import { quoted } from "../text/located.ts";
 import {
   type Count,
   cores,

@@ -1,8 +1,8 @@
+import { wordAt } from "../schema/merge.ts";
+import { withDoubts } from "../text/doubts.ts";
+import { locatedAt, nodesIn, pathText, placeOf, type SourceNode, withValue } from "../text/located.ts";
 import { type Clock, DAY_MS, isTimeOfDay, isUtcDate, parseMoment, printDateTime } from "../units/clock.ts";
 import { isQuantity } from "../units/unit.ts";
-import { withDoubts } from "./doubts.ts";
-import { locatedAt, nodesIn, pathText, placeOf, type SourceNode, withValue } from "./located.ts";
-import { wordAt } from "./merge.ts";
 
 /** A period that begins within this time after the start, and ends earlier, is taken for a mistake. */
 const SWAPPED_MAX_MS = DAY_MS / 4;

@@ -15,13 +15,8 @@ import { ALIKE_MAX, type Problem } from "../problem.ts";
 import { customNamesOf } from "../schema/custom-names.ts";
 import { schemaAt } from "../schema/issues.ts";
 import { leafOf, membersOf } from "../schema/schema-walk.ts";
-import type { Clock } from "../units/clock.ts";
-import { isQuantity, type Unit, unitOfDistribution } from "../units/unit.ts";
-import { ENCODING_EXPECTED, isEncoding } from "./decode-text.ts";
-import { derivedIn } from "./derived-file.ts";
-import { withDoubts } from "./doubts.ts";
-import { nearestFile } from "./extend.ts";
-import type { FilesRead } from "./files-read.ts";
+import { ENCODING_EXPECTED, isEncoding } from "../text/decode-text.ts";
+import { withDoubts } from "../text/doubts.ts";
 import {
   childOf,
   foundText,
@@ -33,7 +28,12 @@ import {
   quoted,
   type SourceNode,
   withValue,
-} from "./located.ts";
+} from "../text/located.ts";
+import type { Clock } from "../units/clock.ts";
+import { isQuantity, type Unit, unitOfDistribution } from "../units/unit.ts";
+import { derivedIn } from "./derived-file.ts";
+import { nearestFile } from "./extend.ts";
+import type { FilesRead } from "./files-read.ts";
 import { openData } from "./read-source.ts";
 import type { FileUse, ReadingFacts } from "./reading.ts";
 import { TRAFFIC_EXPECTED, type TrafficContext, withMeasured, withTraffic } from "./traffic-file.ts";

@@ -1,8 +1,8 @@
 import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { inPackage } from "../../result/in-package.ts";
+import { tooLargeText, whyUnreadable } from "../text/unreadable.ts";
 import type { Reading } from "./reading.ts";
-import { tooLargeText, whyUnreadable } from "./unreadable.ts";
 
 /** The content of a file, or why it cannot be read. */
 export type FileBytes = { bytes: Buffer } | { why: string; isTooLarge?: boolean };

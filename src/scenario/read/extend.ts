@@ -3,13 +3,13 @@ import type { z } from "zod";
 import { nearest } from "../../result/text/nearest.ts";
 import type { Problem } from "../problem.ts";
 import { SCENARIO_VERSION } from "../scenario.ts";
+import { isWrittenNull, mergeNodes, withoutNulls } from "../schema/merge.ts";
+import { foundText, type LocatedMap, nodesIn, placeOf, quoted, type SourceNode } from "../text/located.ts";
+import { parseYaml } from "../text/parse-yaml.ts";
+import { servicesWithoutSurge } from "../text/replaced-updates.ts";
 import type { FilesRead } from "./files-read.ts";
-import { foundText, type LocatedMap, nodesIn, placeOf, quoted, type SourceNode } from "./located.ts";
-import { isWrittenNull, mergeNodes, withoutNulls } from "./merge.ts";
-import { parseYaml } from "./parse-yaml.ts";
 import { checkSize, readSource } from "./read-source.ts";
 import { replaceProblem, withoutReplaced } from "./replace.ts";
-import { servicesWithoutSurge } from "./replaced-updates.ts";
 
 /** A scenario file, merged with all files that it extends. */
 interface ExtendedScenario {

@@ -3,9 +3,9 @@ import type { ReadDistribution } from "../measurements/measured-distribution.ts"
 import type { DataText } from "../measurements/read-requests.ts";
 import type { Problem } from "../problem.ts";
 import { remember } from "../remember.ts";
+import type { ParsedYaml } from "../text/parsed-yaml.ts";
+import { PART_BYTES } from "../text/read-parts.ts";
 import { DISK, type Disk, type FileBytes } from "./disk.ts";
-import type { ParsedYaml } from "./parsed-yaml.ts";
-import { PART_BYTES } from "./read-parts.ts";
 import type { ReadTraffic } from "./traffic-file.ts";
 
 /**

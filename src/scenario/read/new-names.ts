@@ -1,7 +1,7 @@
 import { isSelfOrMemberOf, memberId } from "../../result/component-id.ts";
 import { nearest } from "../../result/text/nearest.ts";
 import { customNamesOf } from "../schema/custom-names.ts";
-import { childOf, keysOf, nodeAt, nodesIn, type SourceNode } from "./located.ts";
+import { childOf, keysOf, nodeAt, nodesIn, type SourceNode } from "../text/located.ts";
 
 /** The beginnings of paths at which any word defines a name: of a component, or of one of its kinds of work. */
 const DEFINITIONS = [

@@ -3,6 +3,7 @@ import { nearest } from "../../result/text/nearest.ts";
 import { regionsSchema } from "../parts/regions.ts";
 import type { Problem } from "../problem.ts";
 import { DISTRIBUTIONS } from "../schema/distribution.ts";
+import { readyFor, wordAt } from "../schema/merge.ts";
 import {
   defaultOf,
   discriminatorOf,
@@ -11,8 +12,7 @@ import {
   membersOf,
   ownMember,
 } from "../schema/schema-walk.ts";
-import { unitOfDistribution } from "../units/unit.ts";
-import { withDoubts } from "./doubts.ts";
+import { withDoubts } from "../text/doubts.ts";
 import {
   childOf,
   defaultList,
@@ -23,10 +23,10 @@ import {
   type Place,
   type SourceNode,
   shortened,
-} from "./located.ts";
-import { readyFor, wordAt } from "./merge.ts";
+} from "../text/located.ts";
+import { parseYaml } from "../text/parse-yaml.ts";
+import { unitOfDistribution } from "../units/unit.ts";
 import { doubtsOnNewNames } from "./new-names.ts";
-import { parseYaml } from "./parse-yaml.ts";
 
 type Schema = z.core.$ZodType;
 

@@ -1,9 +1,9 @@
 import type { DataText } from "../measurements/read-requests.ts";
 import type { Problem } from "../problem.ts";
-import { decodeText } from "./decode-text.ts";
+import { decodeText } from "../text/decode-text.ts";
+import { asLines, piecesOf, type TextPart, textParts } from "../text/read-parts.ts";
+import { tooLargeText, whyUnreadable } from "../text/unreadable.ts";
 import { FilesRead } from "./files-read.ts";
-import { asLines, piecesOf, type TextPart, textParts } from "./read-parts.ts";
-import { tooLargeText, whyUnreadable } from "./unreadable.ts";
 
 /** Maximum size of a scenario file [bytes]; the whole gala takes 6 kB. */
 export const SIZE_MAX = 1_000_000;

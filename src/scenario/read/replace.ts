@@ -2,8 +2,8 @@ import type { z } from "zod";
 import { nearest } from "../../result/text/nearest.ts";
 import type { Problem } from "../problem.ts";
 import { schemaAt } from "../schema/issues.ts";
-import { childOf, foundText, keysOf, nodeAt, type SourceNode } from "./located.ts";
-import { wordAt } from "./merge.ts";
+import { wordAt } from "../schema/merge.ts";
+import { childOf, foundText, keysOf, nodeAt, type SourceNode } from "../text/located.ts";
 
 /** An extended file without the keys that `replace` lists. */
 export function withoutReplaced(

@@ -19,9 +19,16 @@ import { MINUTES } from "../measurements/timed-table.ts";
 import type { TextContext } from "../parts/moment.ts";
 import { measuredMembers } from "../parts/traffic.ts";
 import { complaintOf, type Problem } from "../problem.ts";
+import {
+  type LocatedMap,
+  locatedAt,
+  type Place,
+  plainValue,
+  quoted,
+  type SourceNode,
+} from "../text/located.ts";
 import { type Clock, printDateTime } from "../units/clock.ts";
 import { plainDecimal } from "../units/decimal.ts";
-import { type LocatedMap, locatedAt, type Place, plainValue, quoted, type SourceNode } from "./located.ts";
 import type { FileUse } from "./reading.ts";
 
 export type ReadTraffic =

@@ -1,7 +1,7 @@
 import { stringify } from "yaml";
 import { neutralFor } from "../defaults/defaults.ts";
-import { locatedAt, nodeAt, plainValue } from "../read/located.ts";
 import type { LeafRecord } from "../schema/leaf.ts";
+import { locatedAt, nodeAt, plainValue } from "../text/located.ts";
 
 /** In the path of a key, a name from the file. */
 export const NAMED = "NAME";

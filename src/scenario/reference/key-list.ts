@@ -3,7 +3,6 @@ import { isJsonRecord } from "../../result/resolved.ts";
 import { labSchema } from "../lab/lab-scenario.ts";
 import { remember } from "../remember.ts";
 import { architectureSchema, SCENARIO_VERSION } from "../scenario.ts";
-import { EXTENDS, REPLACE } from "../schema/json-schema.ts";
 import { type LeafRecord, NAME, targetNoun } from "../schema/leaf.ts";
 import {
   defaultOf,
@@ -14,6 +13,7 @@ import {
   unwrapped,
 } from "../schema/schema-walk.ts";
 import { FAULT_EFFECTS } from "./fault-effects.ts";
+import { EXTENDS, REPLACE } from "./json-schema.ts";
 import { type Defaults, defaultsOf, ELEMENT, NAMED, valueText } from "./key-defaults.ts";
 
 type Schema = z.core.$ZodType;

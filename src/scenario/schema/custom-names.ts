@@ -5,8 +5,8 @@ import { isJsonRecord } from "../../result/resolved.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { nearest } from "../../result/text/nearest.ts";
 import { addProblem } from "../problem.ts";
-import { childOf, plainValue, type SourceNode } from "../read/located.ts";
 import { remember } from "../remember.ts";
+import { childOf, plainValue, type SourceNode } from "../text/located.ts";
 import { leaf, type Meta, read } from "./leaf.ts";
 
 /**

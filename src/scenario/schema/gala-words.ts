@@ -1,5 +1,5 @@
-import { childOf, keysOf, nodeAt, type SourceNode } from "../read/located.ts";
-import { wordAt } from "../read/merge.ts";
+import { childOf, keysOf, nodeAt, type SourceNode } from "../text/located.ts";
+import { wordAt } from "./merge.ts";
 
 /** Sections of a file that only concern red packets. */
 const SECTIONS = ["population", "packets", "bank", "chain", "priorities"];

@@ -11,8 +11,8 @@ import {
   plainValue,
   quoted,
   type SourceNode,
-} from "../read/located.ts";
-import { whyOdd } from "../read/odd-text.ts";
+} from "../text/located.ts";
+import { whyOdd } from "../text/odd-text.ts";
 import { helpfulKeys } from "./custom-names.ts";
 import { listedSections, listedValues } from "./gala-words.ts";
 import { choiceText } from "./leaf.ts";

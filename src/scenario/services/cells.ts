@@ -1,12 +1,11 @@
-import { traverseCalls } from "../flow/call-graph.ts";
-import { callsOf, commitsOf, type WorkStep } from "../flow/operations.ts";
 import { setNames } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { campusesOfSets, campusesTakenBy } from "../places/locations.ts";
 import { serversPerShard } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
-import { partsInUse } from "../tested/parts-in-use.ts";
+import { traverseCalls } from "./call-graph.ts";
+import { callsOf, commitsOf, type WorkStep } from "./operations.ts";
 import { isInCells } from "./shards.ts";
 import { asksSet, callsOfKinds, kindsCalledBy, kindsOfWork, serviceOf } from "./work.ts";
 
@@ -41,15 +40,6 @@ export function entriesOfCells({ requests = {}, services = {} }: Scenario): stri
     new Map([...callsOfKinds(services)].filter(([kind]) => !isOfCell(kind))),
   );
   return [...new Set([...met].filter(isOfCell).map(serviceOf))];
-}
-
-/** The services in cells that requests or consumers make write to their set's database. */
-export function writersOfCells(scenario: Scenario): string[] {
-  const { services = {} } = scenario;
-  const { kinds } = partsInUse(scenario);
-  return [...kindsOfWork(services)].flatMap(([kind, { service, work }]) =>
-    kinds.has(kind) && isInCells(services[service]) && commitsOf(work) > 0 ? service : [],
-  );
 }
 
 /** The names of the sets that a fault hits: their data, their campus, or their servers of a service. */

@@ -1,5 +1,5 @@
-import { callsOf } from "../flow/operations.ts";
 import type { Action, Scenario, Switch } from "../scenario.ts";
+import { callsOf } from "./operations.ts";
 import { kindsOfWork, serviceOf } from "./work.ts";
 
 /** Services that fail when actions or switches stop all calls to a service or partner, because `whenFailed` does not let them continue. */

@@ -1,13 +1,13 @@
 import { memberId, ownerOf } from "../../result/component-id.ts";
 import { isOn } from "../../result/figures/budget-figures.ts";
-import { type CallGraph, callersIn, traverseCalls } from "../flow/call-graph.ts";
-import { callsOf, callsOfOperation, operationsOf, type WorkStep } from "../flow/operations.ts";
 import { totalOf } from "../parts/access.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { ServiceWork } from "../parts/services.ts";
 import type { Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
+import { type CallGraph, callersIn, traverseCalls } from "./call-graph.ts";
+import { callsOf, callsOfOperation, operationsOf, type WorkStep } from "./operations.ts";
 import { groupCount, hasCells } from "./shards.ts";
 
 export type ServiceSpecs = NonNullable<Scenario["services"]>;

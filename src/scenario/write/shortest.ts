@@ -1,7 +1,7 @@
 import { stringify } from "yaml";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
-import { flowText, scalarText } from "../edit/flow-text.ts";
 import { loadScenario } from "../load.ts";
+import { flowText, scalarText } from "../text/flow-text.ts";
 import { scenarioHash } from "./canonical.ts";
 import { writtenScenario } from "./written.ts";
 

@@ -1,4 +1,4 @@
-import { encodingOf } from "../../scenario/read/decode-text.ts";
+import { encodingOf } from "../../scenario/text/decode-text.ts";
 
 const BYTE_ORDER_MARK = "\uFEFF";
 

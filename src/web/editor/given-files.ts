@@ -1,7 +1,7 @@
 import { basename, dirname, resolve } from "node:path";
 import type { Disk, FileBytes } from "../../scenario/read/disk.ts";
 import { FilesRead } from "../../scenario/read/files-read.ts";
-import { tooLargeText } from "../../scenario/read/unreadable.ts";
+import { tooLargeText } from "../../scenario/text/unreadable.ts";
 import { bytesOf, type FileContent } from "./file-content.ts";
 import { type AbsentFile, GIVEN_GALLERY, type GivenFiles } from "./messages.ts";
 

@@ -1,7 +1,12 @@
 import { least } from "d3-array";
 import type { Span } from "../../result/span.ts";
-import { chooseScale, SCALED_REQUESTS } from "../../scenario/scale/chosen-scale.ts";
-import { coarsestScale, finerScale, requestsIn, scaleLimits } from "../../scenario/scale/scale-notes.ts";
+import { chooseScale, SCALED_REQUESTS } from "../../scenario/reasoning/scale/chosen-scale.ts";
+import {
+  coarsestScale,
+  finerScale,
+  requestsIn,
+  scaleLimits,
+} from "../../scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import type { PageScale } from "./messages.ts";

@@ -1,8 +1,8 @@
 import { switchesOf } from "../../analysis/changes/switches.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { setNames } from "../../scenario/names.ts";
-import { parametersOf } from "../../scenario/parameters/assumptions.ts";
 import { actionText, namedSetting, namedSettings } from "../../scenario/parts/actions.ts";
+import { parametersOf } from "../../scenario/reasoning/parameters/assumptions.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
 import { customNamesIn } from "../../scenario/schema/custom-names.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";

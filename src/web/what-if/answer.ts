@@ -9,7 +9,7 @@ import type { Result } from "../../result/result.ts";
 import { withScale } from "../../result/text/command-text.ts";
 import { worldOptionsOf } from "../../run/run-options.ts";
 import { simulate } from "../../run/simulate.ts";
-import { finerScale } from "../../scenario/scale/scale-notes.ts";
+import { finerScale } from "../../scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { writtenScenario } from "../../scenario/write/written.ts";
 import { type EditorFile, editorFile } from "./editor-file.ts";

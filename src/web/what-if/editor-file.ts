@@ -1,5 +1,5 @@
 import { worldOptionsOf } from "../../run/run-options.ts";
-import { finerScale } from "../../scenario/scale/scale-notes.ts";
+import { finerScale } from "../../scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { shortestFile } from "../../scenario/write/shortest.ts";
 import { changedScenario } from "./question.ts";

@@ -1,15 +1,15 @@
 import type { Assumption } from "../../result/result.ts";
 import { byKind } from "../../scenario/by-kind.ts";
+import { checkTree, schemaOf } from "../../scenario/checks/check-tree.ts";
 import { withDefaults } from "../../scenario/defaults/defaults.ts";
-import { parametersOf } from "../../scenario/parameters/assumptions.ts";
 import { firstOfEach, formatProblem, type Problem } from "../../scenario/problem.ts";
-import { childOf, locatedAt, type SourceNode } from "../../scenario/read/located.ts";
 import { elementIndex, withOverrides } from "../../scenario/read/overrides.ts";
+import { parametersOf } from "../../scenario/reasoning/parameters/assumptions.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
-import { checkTree, schemaOf } from "../../scenario/schema/check-tree.ts";
 import { schemaAt } from "../../scenario/schema/issues.ts";
 import { NAME } from "../../scenario/schema/leaf.ts";
 import { leafOf } from "../../scenario/schema/schema-walk.ts";
+import { childOf, locatedAt, type SourceNode } from "../../scenario/text/located.ts";
 import { writtenScenario } from "../../scenario/write/written.ts";
 
 /** The resolved scenario in a result. */

@@ -13,7 +13,7 @@ import type { Result } from "../../../src/result/result.ts";
 import type { LiftedDefault } from "../../../src/result/schema/deciding-defaults.ts";
 import { cellText } from "../../../src/result/text/report-table.ts";
 import { run } from "../../../src/run/run.ts";
-import { liftedDefaultsOf } from "../../../src/scenario/defaults/lifted-defaults.ts";
+import { liftedDefaultsOf } from "../../../src/scenario/reasoning/parameters/lifted-defaults.ts";
 
 /** A file's run, what a search for its defaults needs, and the number of runs that the search makes. */
 function started(text: string) {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type Cures, cure } from "../../../src/analysis/fixes/find-fixes.ts";
-import { numberParametersOf } from "../../../src/scenario/parameters/dials.ts";
 import { clusterServers } from "../../../src/scenario/places/campus-weights.ts";
+import { numberParametersOf } from "../../../src/scenario/reasoning/parameters/dials.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { sampleResult } from "../../result/sample-result.ts";
 import { asked, columnsOf } from "./asked.ts";

@@ -1,7 +1,7 @@
 import { findMix } from "../../../src/analysis/capacity/mix/find-mix.ts";
 import { costsOf, Grid } from "../../../src/analysis/capacity/mix/grid.ts";
 import type { MixResult } from "../../../src/result/capacity/mix-result.ts";
-import { billOf } from "../../../src/scenario/parameters/bill.ts";
+import { billOf } from "../../../src/scenario/reasoning/parameters/bill.ts";
 import { parseRange } from "../../../src/scenario/units/range.ts";
 import { lab } from "../../run/lab/lab-text.ts";
 import { erlangC, searchingIn } from "./known-limit.ts";

@@ -10,9 +10,9 @@ import { Trials } from "../../../src/analysis/search/trials.ts";
 import { openStream } from "../../../src/kernel/random.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import { limitsOf } from "../../../src/scenario/budgets/limits-of.ts";
-import { flowText } from "../../../src/scenario/edit/flow-text.ts";
-import { faultsAt } from "../../../src/scenario/failures/catalogue.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
+import { faultsAt } from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
+import { flowText } from "../../../src/scenario/text/flow-text.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 const SYSTEMS = 20;

@@ -6,9 +6,9 @@ import { overloadIn } from "../../../src/analysis/experiment/survival.ts";
 import { windowOf } from "../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../src/analysis/search/trials.ts";
-import { allFailures, type Failure } from "../../../src/scenario/failures/catalogue.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
 import { queuesByName } from "../../../src/scenario/parts/queues.ts";
+import { allFailures, type Failure } from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
 import { scenarioOf, smallNight } from "../../system/laws/small-night.ts";
 
 const SHOP = `version: 1

@@ -3,17 +3,17 @@ import { withoutWrittenFaults } from "../../../src/analysis/experiment/calm.ts";
 import { busiestMs } from "../../../src/analysis/experiment/peaks.ts";
 import { lossesEndMs } from "../../../src/analysis/failures/effects.ts";
 import { instancesHit } from "../../../src/scenario/databases/instances.ts";
-import { flowText } from "../../../src/scenario/edit/flow-text.ts";
+import { activeActions } from "../../../src/scenario/names.ts";
 import {
   allFailures,
   failuresNamed,
   faultsAt,
   surveyedFailures,
-} from "../../../src/scenario/failures/catalogue.ts";
-import { FAILURE_GROUPS } from "../../../src/scenario/failures/modes.ts";
-import { isAmong, reachOfSteps } from "../../../src/scenario/failures/reach.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
-import { activeActions } from "../../../src/scenario/names.ts";
+} from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { FAILURE_GROUPS } from "../../../src/scenario/reasoning/failures/modes.ts";
+import { isAmong, reachOfSteps } from "../../../src/scenario/reasoning/failures/reach.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
+import { flowText } from "../../../src/scenario/text/flow-text.ts";
 import { shop, shopTrials, TWO_REGIONS } from "./surveyed.ts";
 
 const EVERYTHING = [

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Gate } from "../../../src/analysis/failures/gate.ts";
 import { runOf } from "../../../src/analysis/search/disturbance.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
 import { shop, shopTrials } from "./surveyed.ts";
 
 /** The gate's verdicts after one seed. */

@@ -3,8 +3,8 @@ import { Gate } from "../../../src/analysis/failures/gate.ts";
 import { repairedSurvey } from "../../../src/analysis/failures/repaired-survey.ts";
 import { isContained, isSurvived, worstLoss } from "../../../src/analysis/failures/verdict.ts";
 import type { FailureRow } from "../../../src/result/ask/failures.ts";
-import { allFailures, failuresNamed } from "../../../src/scenario/failures/catalogue.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
+import { allFailures, failuresNamed } from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { trialsOf } from "./surveyed.ts";
 

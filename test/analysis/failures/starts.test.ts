@@ -5,9 +5,9 @@ import { Gate } from "../../../src/analysis/failures/gate.ts";
 import { rowOfStarts } from "../../../src/analysis/failures/worst-start.ts";
 import type { FailureRow } from "../../../src/result/ask/failures.ts";
 import { acceptLines } from "../../../src/result/text/accept-entry.ts";
-import { allFailures, type Failure } from "../../../src/scenario/failures/catalogue.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
+import { allFailures, type Failure } from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
 import { shop, shopTrials, surveyed, TWO_REGIONS } from "./surveyed.ts";
 
 const spike = (at: string, rate: number, lasts = "30s") =>

@@ -7,8 +7,8 @@ import { runsOfFailures } from "../../../src/analysis/failures/survey-cost.ts";
 import { windowOf } from "../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../src/analysis/search/trials.ts";
-import { allFailures, surveyedFailures } from "../../../src/scenario/failures/catalogue.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
+import { allFailures, surveyedFailures } from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** A system of unlike services, whose setup counts how often a failure is prepared. */

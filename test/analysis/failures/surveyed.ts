@@ -6,11 +6,11 @@ import { windowOf } from "../../../src/analysis/search/base-run.ts";
 import { memoryStore } from "../../../src/analysis/search/memory-store.ts";
 import { Trials } from "../../../src/analysis/search/trials.ts";
 import { hongbao } from "../../../src/result/text/command-text.ts";
-import { allFailures, failuresNamed } from "../../../src/scenario/failures/catalogue.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
 import { InputError } from "../../../src/scenario/input-error.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
+import { allFailures, failuresNamed } from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { steady, system } from "../ask/small-system.ts";
 

@@ -9,7 +9,7 @@ import {
   judgedGoals,
 } from "../../../src/result/ask/failures.ts";
 import { pathOf } from "../../../src/result/override-path.ts";
-import { allFailures, failuresNamed } from "../../../src/scenario/failures/catalogue.ts";
+import { allFailures, failuresNamed } from "../../../src/scenario/reasoning/failures/catalogue.ts";
 import { steady } from "../ask/small-system.ts";
 import { shop, shopTrials, surveyed } from "./surveyed.ts";
 

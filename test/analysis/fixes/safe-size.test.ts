@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { safeFactor } from "../../../src/analysis/fixes/safe-size.ts";
-import { type SizeParameter, sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
+import { type SizeParameter, sizeParametersOf } from "../../../src/scenario/reasoning/parameters/levers.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** The factor that is advised for the servers of a shop if a number of them was just enough. */

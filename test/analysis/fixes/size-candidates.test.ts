@@ -6,9 +6,9 @@ import { changeOf } from "../../../src/analysis/fixes/loop/design.ts";
 import { sizeCandidates } from "../../../src/analysis/fixes/size-candidates.ts";
 import { isScalingMinimum } from "../../../src/result/capacity/order.ts";
 import { headroomByPart } from "../../../src/result/parts/headroom.ts";
-import { flowText } from "../../../src/scenario/edit/flow-text.ts";
 import { raisedTo } from "../../../src/scenario/places/surviving.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
+import { flowText } from "../../../src/scenario/text/flow-text.ts";
 import { shopTrials } from "../capacity/order/order-of.ts";
 
 async function runOf(overrides: readonly string[]) {

@@ -1,7 +1,11 @@
 import { expect, test } from "vitest";
 import { sizesOf } from "../../../src/analysis/changes/change.ts";
 import { advisedAmount, sizeChange } from "../../../src/analysis/fixes/sizing.ts";
-import { outside, type SizeParameter, sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
+import {
+  outside,
+  type SizeParameter,
+  sizeParametersOf,
+} from "../../../src/scenario/reasoning/parameters/levers.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** Four sets are in the north, and two in the south. */

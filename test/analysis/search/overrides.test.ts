@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { mergeOverrides } from "../../../src/result/override-path.ts";
-import { numberParametersOf } from "../../../src/scenario/parameters/dials.ts";
+import { numberParametersOf } from "../../../src/scenario/reasoning/parameters/dials.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { system } from "../ask/small-system.ts";
 

@@ -2,9 +2,9 @@ import { describe, expect, test } from "vitest";
 import { resizeOverrides } from "../../../src/analysis/changes/lacking.ts";
 import { run } from "../../../src/run/run.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
-import { notesOnIdle } from "../../../src/scenario/notes/idle-keys.ts";
-import { notesOnQueues } from "../../../src/scenario/notes/queue-notes.ts";
-import { type SizeParameter, sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
+import { notesOnIdle } from "../../../src/scenario/reasoning/notes/idle-keys.ts";
+import { notesOnQueues } from "../../../src/scenario/reasoning/notes/queue-notes.ts";
+import { type SizeParameter, sizeParametersOf } from "../../../src/scenario/reasoning/parameters/levers.ts";
 import { recordOf } from "../../../src/scenario/write/canonical.ts";
 import { runWorld, scenarioOf } from "../../system/laws/small-night.ts";
 

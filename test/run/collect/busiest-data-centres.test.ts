@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { fullAt } from "../../../src/result/parts/full-at.ts";
 import { type Headroom, headroomByPart } from "../../../src/result/parts/headroom.ts";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale, sampledServices } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale, sampledServices } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** A third of the calls begin in c, whose two servers can take 67 a second. */

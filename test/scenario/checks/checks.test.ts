@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { peakRps } from "../../../src/scenario/checks/traffic.ts";
+import { peakRps } from "../../../src/scenario/traffic-outline.ts";
 import { load, messages, SMALL, small } from "../small.ts";
 
 const LINE = "{id: a, between: [sz, sh], bandwidth: 1Gbps, delay: 1ms}";

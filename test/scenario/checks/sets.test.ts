@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { allFailures, everyFailureNamed } from "../../../src/scenario/failures/catalogue.ts";
+import { allFailures, everyFailureNamed } from "../../../src/scenario/reasoning/failures/catalogue.ts";
 import { load, messages, SMALL, small } from "../small.ts";
 
 const regions =

@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { sizesOf } from "../../../src/analysis/capacity/order/sizes.ts";
 import { headroomByPart } from "../../../src/result/parts/headroom.ts";
 import { run } from "../../../src/run/run.ts";
-import { assumptionsOf } from "../../../src/scenario/parameters/assumptions.ts";
-import { billOf } from "../../../src/scenario/parameters/bill.ts";
-import { sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
-import { scaleLimits } from "../../../src/scenario/scale/scale-notes.ts";
+import { assumptionsOf } from "../../../src/scenario/reasoning/parameters/assumptions.ts";
+import { billOf } from "../../../src/scenario/reasoning/parameters/bill.ts";
+import { sizeParametersOf } from "../../../src/scenario/reasoning/parameters/levers.ts";
+import { scaleLimits } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { load } from "../small.ts";
 
 /** A million requests a second, and nothing but one service is described. */

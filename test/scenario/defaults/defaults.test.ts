@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { assumptionsOf } from "../../../src/scenario/parameters/assumptions.ts";
 import { queuesByName } from "../../../src/scenario/parts/queues.ts";
+import { assumptionsOf } from "../../../src/scenario/reasoning/parameters/assumptions.ts";
 import { load, messages, problems } from "../small.ts";
 
 const OWN = `version: 1

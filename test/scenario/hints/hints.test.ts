@@ -4,10 +4,10 @@ import { EditedText } from "../../../src/scenario/edit/edited-text.ts";
 import { OTHER_WORDS } from "../../../src/scenario/hints/other-words.ts";
 import { withHints } from "../../../src/scenario/hints/with-hints.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
-import { locatedAt, type SourceNode, withValue } from "../../../src/scenario/read/located.ts";
 import { ELEMENT, NAMED } from "../../../src/scenario/reference/key-defaults.ts";
 import { allKeys } from "../../../src/scenario/reference/key-list.ts";
 import { keysText } from "../../../src/scenario/reference/keys.ts";
+import { locatedAt, type SourceNode, withValue } from "../../../src/scenario/text/located.ts";
 import { load, problems, small } from "../small.ts";
 import { DRAFTS, followed } from "./follow.ts";
 

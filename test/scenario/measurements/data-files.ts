@@ -1,10 +1,10 @@
 import { basename } from "node:path";
-import { measuredSize } from "../../../src/scenario/checks/traffic.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { customTraffic } from "../../../src/scenario/parts/traffic.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import { DISK } from "../../../src/scenario/read/disk.ts";
 import { FilesRead } from "../../../src/scenario/read/files-read.ts";
+import { measuredSize } from "../../../src/scenario/traffic-outline.ts";
 
 export interface Setup {
   /** The keys next to `file`, for each request type. */

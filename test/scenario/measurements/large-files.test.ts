@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { piecesOf, textParts } from "../../../src/scenario/read/read-parts.ts";
+import { piecesOf, textParts } from "../../../src/scenario/text/read-parts.ts";
 import { logOf, tableOf, withData } from "./data-files.ts";
 
 const SOURCES = "test/scenario/sources";

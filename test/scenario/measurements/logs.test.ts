@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { measuredSize } from "../../../src/scenario/checks/traffic.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { customTraffic } from "../../../src/scenario/parts/traffic.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
+import { measuredSize } from "../../../src/scenario/traffic-outline.ts";
 
 /** What is read as browse of a file: its requests and its peak, and what is said of it. */
 function read(data: string | Buffer, beside = "", others = "") {

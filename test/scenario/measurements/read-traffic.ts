@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { measuredSize } from "../../../src/scenario/checks/traffic.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { customTraffic } from "../../../src/scenario/parts/traffic.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
+import { measuredSize } from "../../../src/scenario/traffic-outline.ts";
 
 /**
  * Reads the traffic of `browse` from a text: the number of requests and their peak in the minutes from 2026-09-12 10:00, and the notes

@@ -3,9 +3,9 @@ import { budgetsOfResult, figuresOfResult } from "../../../src/cli/compare/figur
 import { simulate } from "../../../src/run/simulate.ts";
 import { doubtsOnBudgets } from "../../../src/scenario/budgets/doubts-on-budgets.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import { FilesRead } from "../../../src/scenario/read/files-read.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
 import { givenFiles } from "../../../src/web/editor/given-files.ts";
 import { changedScenario } from "../../../src/web/what-if/question.ts";
 import { load, SMALL } from "../small.ts";

@@ -2,12 +2,13 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { measuredSize, notesOnTraffic } from "../../../src/scenario/checks/traffic.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { rowsOfRequest } from "../../../src/scenario/measurements/table-rows.ts";
 import type { TimedTable } from "../../../src/scenario/measurements/timed-table.ts";
-import { assumptionsOf } from "../../../src/scenario/parameters/assumptions.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
+import { notesOnTraffic } from "../../../src/scenario/reasoning/notes/notes-on-traffic.ts";
+import { assumptionsOf } from "../../../src/scenario/reasoning/parameters/assumptions.ts";
+import { measuredSize } from "../../../src/scenario/traffic-outline.ts";
 import { load } from "../small.ts";
 
 /** The gala's evening, with the shakes of a file. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
+import { estimateLoad } from "../../../src/scenario/reasoning/flow/flow.ts";
 import { notesOnCallsToShards } from "../../../src/scenario/services/calls-to-shards.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 

@@ -8,7 +8,7 @@ import { isJsonRecord } from "../../../src/result/resolved.ts";
 import { simulationHash } from "../../../src/result/simulation-hash.ts";
 import { simulate } from "../../../src/run/simulate.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
-import { withOrigins } from "../../../src/scenario/parameters/assumptions.ts";
+import { withOrigins } from "../../../src/scenario/reasoning/parameters/assumptions.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { shortestFile } from "../../../src/scenario/write/shortest.ts";
 import { changedScenario } from "../../../src/web/what-if/question.ts";

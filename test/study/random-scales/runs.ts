@@ -11,7 +11,7 @@ import { run } from "../../../src/run/run.ts";
 import type { ObserveOptions } from "../../../src/run/run-options.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
-import { coarsestScale, scaleLimits } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale, scaleLimits } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import type { System } from "./system.ts";
 
@@ -23,7 +23,7 @@ export type Build = typeof THIS_BUILD;
 /** @param folder the compiled modules of another clone */
 export async function buildIn(folder: string): Promise<Build> {
   const load = (file: string) => import(pathToFileURL(resolve(folder, file)).href);
-  return { ...(await load("index.js")), ...(await load("scenario/scale/scale-notes.js")) };
+  return { ...(await load("index.js")), ...(await load("scenario/reasoning/scale/scale-notes.js")) };
 }
 
 /** The metrics of one run, by the id of their budget. */

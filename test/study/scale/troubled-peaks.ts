@@ -1,7 +1,7 @@
 import { highestLevel, type LoadedFamily, loadOf } from "../../../src/result/figures/part-levels.ts";
 import { type Result, STEPS } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 

@@ -9,7 +9,7 @@ import { checkHtml } from "../../../src/cli/check/check-html.ts";
 import { runNotes } from "../../../src/findings/form/run-notes.ts";
 import { renderReport } from "../../../src/report/report.ts";
 import { run } from "../../../src/run/run.ts";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { checked, fileOf } from "./checked.ts";
 

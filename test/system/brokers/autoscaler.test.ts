@@ -6,7 +6,7 @@ import { serverCounts } from "../../../src/report/server-counts.ts";
 import { unsettledIn } from "../../../src/result/figures/unsettled.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run, runObserved } from "../../../src/run/run.ts";
-import { billOf } from "../../../src/scenario/parameters/bill.ts";
+import { billOf } from "../../../src/scenario/reasoning/parameters/bill.ts";
 import { eventsOf, expectWithin } from "../cells/systems.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 

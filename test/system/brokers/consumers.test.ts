@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { allFailures, surveyedFailures } from "../../../src/scenario/failures/catalogue.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { allFailures, surveyedFailures } from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { verdictsOf } from "../gallery/judged.ts";
 import { scenarioOf, smallNight } from "../laws/small-night.ts";
 import { CALLS, consumers, jobs, jobsScenario } from "./jobs.ts";

@@ -1,6 +1,6 @@
 /** The gala's queues, whose consumers are a pool. */
 import { expect, test } from "vitest";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { runWorld, scenarioOf } from "../laws/small-night.ts";
 
 function expectNear(value: number, expected: number, share = 0.2): void {

@@ -2,7 +2,7 @@
 import { mean, range } from "d3-array";
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { expectWithin } from "../cells/systems.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 

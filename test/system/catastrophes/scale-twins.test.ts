@@ -3,7 +3,7 @@ import { mean } from "d3-array";
 import { expect, test } from "vitest";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { BASE, does, type Keys, merged } from "./systems.ts";
 

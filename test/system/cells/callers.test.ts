@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
-import { coarsestScaleUnsampled } from "../../scenario/scale/unsampled.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
+import { coarsestScaleUnsampled } from "../../scenario/reasoning/scale/unsampled.ts";
 import { eventsOf, expectWithin, lostIn, notedKeys, runOf, system } from "./systems.ts";
 
 const RARE_WRITE = [

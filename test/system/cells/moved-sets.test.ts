@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { failoverText } from "../../../src/findings/first-screen/failover-text.ts";
 import { plainText } from "../../../src/result/text/message.ts";
 import { runObserved } from "../../../src/run/run.ts";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
-import { notesOnPlaces } from "../../../src/scenario/notes/notes-on-places.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
+import { notesOnPlaces } from "../../../src/scenario/reasoning/notes/notes-on-places.ts";
 import { load } from "../../scenario/small.ts";
 
 const FILE = `version: 1

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { allFailures, failuresNamed } from "../../../src/scenario/failures/catalogue.ts";
-import { untestedIn } from "../../../src/scenario/tested/untested.ts";
+import { allFailures, failuresNamed } from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { untestedIn } from "../../../src/scenario/reasoning/tested/untested.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
 const CELLS = `version: 1

@@ -5,8 +5,8 @@ import { sizesOf } from "../../../src/analysis/capacity/order/sizes.ts";
 import { systemOfResult } from "../../../src/report/map/system.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
-import { allFailures, surveyedFailures } from "../../../src/scenario/failures/catalogue.ts";
 import { campusesOfSets } from "../../../src/scenario/places/locations.ts";
+import { allFailures, surveyedFailures } from "../../../src/scenario/reasoning/failures/catalogue.ts";
 import { scenarioOf, smallNight } from "../laws/small-night.ts";
 
 const FESTIVAL = readFileSync("scenarios/start/festival.yaml", "utf8");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runCost } from "../../../src/scenario/scale/run-cost.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { runCost } from "../../../src/scenario/reasoning/scale/run-cost.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { eventsOf, expectWithin, lostIn, runOf, system, TWO_REGIONS } from "./systems.ts";
 
 const scaleOf = (...set: string[]) => coarsestScale(system("busy-sets", ...set));

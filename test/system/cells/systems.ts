@@ -3,7 +3,7 @@ import { sum } from "d3-array";
 import { expect } from "vitest";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
 export const textOf = (name: string) =>

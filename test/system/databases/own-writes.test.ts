@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { run } from "../../../src/run/run.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
-import { untestedIn } from "../../../src/scenario/tested/untested.ts";
+import { untestedIn } from "../../../src/scenario/reasoning/tested/untested.ts";
 import { SHOP, shop } from "./small-shop.ts";
 
 const budget = (keys: string) => `budgets=[{id: own, figure: staleReads, max: 30%, ${keys}}]`;

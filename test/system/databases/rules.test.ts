@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { formOf } from "../../../src/findings/form/form.ts";
 import { run } from "../../../src/run/run.ts";
 import { simulate } from "../../../src/run/simulate.ts";
-import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
+import { estimateLoad } from "../../../src/scenario/reasoning/flow/flow.ts";
+import { untestedIn } from "../../../src/scenario/reasoning/tested/untested.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { untestedIn } from "../../../src/scenario/tested/untested.ts";
 import { LOSE_PRIMARY, shop } from "./small-shop.ts";
 
 const dbOf = async (scenario: Scenario) => (await run(scenario)).databases?.db;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadScenario } from "../../../src/scenario/load.ts";
-import { notesOnIdle } from "../../../src/scenario/notes/idle-keys.ts";
+import { notesOnIdle } from "../../../src/scenario/reasoning/notes/idle-keys.ts";
 import { crash, faults, LAG, LOST, measured, ONE_SET, UP } from "./set-replicas.ts";
 
 const valueFor = async (budget: string, ...overrides: string[]) =>

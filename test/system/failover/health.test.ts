@@ -1,7 +1,7 @@
 import { mean, range } from "d3-array";
 import { expect, test } from "vitest";
 import type { Result } from "../../../src/result/result.ts";
-import { allFailures } from "../../../src/scenario/failures/catalogue.ts";
+import { allFailures } from "../../../src/scenario/reasoning/failures/catalogue.ts";
 import { runOf, systemOf } from "./systems.ts";
 
 const FAULT_MS = 20_000;

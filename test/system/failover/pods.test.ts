@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { allFailures } from "../../../src/scenario/failures/catalogue.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { allFailures } from "../../../src/scenario/reasoning/failures/catalogue.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
 import { runOf, systemOf, textOf } from "./systems.ts";
 
 const FAULT_MS = 20_000;

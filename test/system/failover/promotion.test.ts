@@ -12,7 +12,7 @@ import { missRows } from "../../../src/findings/form/miss-rows.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import { doubtfulPromotions } from "../../../src/run/databases/promotion-rules.ts";
 import { run } from "../../../src/run/run.ts";
-import { requiredFailures } from "../../../src/scenario/failures/required.ts";
+import { requiredFailures } from "../../../src/scenario/reasoning/failures/required.ts";
 import { LOSE_PRIMARY, shop } from "../databases/small-shop.ts";
 import { runOf, systemOf } from "./systems.ts";
 

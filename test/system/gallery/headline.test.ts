@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { peakRps } from "../../../src/scenario/checks/traffic.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
+import { peakRps } from "../../../src/scenario/traffic-outline.ts";
 import { runWorld } from "../laws/small-night.ts";
 import { atMs, townOf } from "./town.ts";
 

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { architectureOf } from "../../../src/scenario/by-kind.ts";
 import { loadAny } from "../../../src/scenario/load.ts";
-import { notesOnSize } from "../../../src/scenario/notes/notes-on-size.ts";
-import { notesOnTraps } from "../../../src/scenario/notes/notes-on-traps.ts";
 import { FilesRead } from "../../../src/scenario/read/files-read.ts";
+import { notesOnSize } from "../../../src/scenario/reasoning/notes/notes-on-size.ts";
+import { notesOnTraps } from "../../../src/scenario/reasoning/notes/notes-on-traps.ts";
 import { ROOT } from "../../house/sources.ts";
 
 const FOLDER = join(ROOT, "scenarios");

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { mean } from "d3-array";
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
 import { PART_WINDOW_MS } from "../../../src/scenario/windows.ts";
 import { ROOT } from "../../house/sources.ts";
 import { filesOf } from "../../manual/pages.ts";

@@ -10,7 +10,7 @@ import { stepsOf } from "../../../src/result/steps.ts";
 import { msg, plainText } from "../../../src/result/text/message.ts";
 import { collectMoney } from "../../../src/run/collect/collect-money.ts";
 import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
 
 /** Fifteen retransmissions, each after twice as long as the one before, the first after two seconds, take less than this. */
 const HOURS_MAX = 24;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
+import { estimateLoad } from "../../../src/scenario/reasoning/flow/flow.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
 const shop = (...set: string[]) =>

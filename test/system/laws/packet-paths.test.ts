@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { SHAKE } from "../../../src/model/base/step.ts";
 import { TraceRecorder } from "../../../src/model/trace/story-book.ts";
 import { recordTraces } from "../../../src/model/trace/witness.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
 const gala = (step: string, rate: number, ...set: string[]) =>

@@ -2,7 +2,7 @@ import { sum } from "d3-array";
 import { describe, expect, test } from "vitest";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
-import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
+import { estimateLoad } from "../../../src/scenario/reasoning/flow/flow.ts";
 import { scenarioOf } from "./small-night.ts";
 
 const SYSTEM = `

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { simulatedFigure } from "../../../src/result/measured/simulated-figure.ts";
 import { run } from "../../../src/run/run.ts";
-import { billOf } from "../../../src/scenario/parameters/bill.ts";
-import { sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
-import { coarsestScaleUnsampled } from "../../scenario/scale/unsampled.ts";
+import { billOf } from "../../../src/scenario/reasoning/parameters/bill.ts";
+import { sizeParametersOf } from "../../../src/scenario/reasoning/parameters/levers.ts";
+import { coarsestScaleUnsampled } from "../../scenario/reasoning/scale/unsampled.ts";
 import { scenarioOf } from "./small-night.ts";
 
 const SHOP = `

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
 /** A shop whose database loses its primary after one of five minutes. */

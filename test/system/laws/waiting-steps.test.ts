@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { RegionEdge } from "../../../src/model/assembly/region-edge.ts";
 import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
-import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
-import { coarsestScaleUnsampled } from "../../scenario/scale/unsampled.ts";
+import { estimateLoad } from "../../../src/scenario/reasoning/flow/flow.ts";
+import { coarsestScaleUnsampled } from "../../scenario/reasoning/scale/unsampled.ts";
 import { runWorld, scenarioOf, smallNight } from "./small-night.ts";
 
 const sum = (values: readonly number[]) => values.reduce((total, count) => total + count, 0);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { requestsInBusiestSecond } from "../../../src/scenario/flow/rates.ts";
+import { requestsInBusiestSecond } from "../../../src/scenario/reasoning/flow/rates.ts";
 import { steady, system } from "../../analysis/ask/small-system.ts";
 import { variedSystem } from "../cases/varied-system.ts";
 import { scenarioOf } from "../laws/small-night.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { ANSWERED, faults, figureWith, latency, NONE, runWith, THREE_REGIONS } from "./three-regions.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 // Threads run compiled code.
 import { encodeResult, run } from "../../../dist/index.js";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
-import { coarsestScaleOfLinks } from "../../../src/scenario/places/links.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
+import { coarsestScaleOfLinks } from "../../../src/scenario/reasoning/tested/links.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import {
   AGE,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { diagramOf } from "../../../src/report/map/diagram.ts";
 import { systemOfResult } from "../../../src/report/map/system.ts";
 import { run } from "../../../src/run/run.ts";
-import { billOf } from "../../../src/scenario/parameters/bill.ts";
+import { billOf } from "../../../src/scenario/reasoning/parameters/bill.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
 const SYSTEM = `

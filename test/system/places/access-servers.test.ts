@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { SHAKE } from "../../../src/model/base/step.ts";
 import { World } from "../../../src/model/world.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { smallNight } from "../laws/small-night.ts";
 import { faults } from "../lines/three-regions.ts";
 import { availability, oneRegion } from "./one-region.ts";

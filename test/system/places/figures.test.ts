@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
-import { notesOn } from "../../../src/scenario/notes/notes.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
+import { notesOn } from "../../../src/scenario/reasoning/notes/notes.ts";
 import { EXPECTED, textOf } from "./expected.ts";
 
 test.each(EXPECTED)(

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { serversPerShard } from "../../../src/scenario/places/service-places.ts";
+import { untestedIn } from "../../../src/scenario/reasoning/tested/untested.ts";
 import type { ServiceSpec } from "../../../src/scenario/services/work.ts";
-import { untestedIn } from "../../../src/scenario/tested/untested.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { verdictsOf } from "../laws/verdicts-of.ts";
 

@@ -8,7 +8,7 @@ import {
   requestsIn,
   sampledServices,
   scaleLimits,
-} from "../../../src/scenario/scale/scale-notes.ts";
+} from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
 const BASE = `version: 1

@@ -1,7 +1,7 @@
 // Keys that react to the calls of each server, compared with the same system at 1/1.
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { sampledServices } from "../../../src/scenario/scale/scale-notes.ts";
+import { sampledServices } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { load } from "../../scenario/small.ts";
 import { errors, expectAlike, meanOf, twinsAt } from "./scaled-twins.ts";
 

@@ -2,9 +2,9 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SampleWork } from "../../../src/model/services/sample/sample-work.ts";
 import { run } from "../../../src/run/run.ts";
-import { sharesSample } from "../../../src/scenario/scale/equal-shards.ts";
-import { sampleCallsIn } from "../../../src/scenario/scale/sample-calls.ts";
-import { bundleSize } from "../../../src/scenario/scale/sample-size.ts";
+import { sharesSample } from "../../../src/scenario/reasoning/scale/equal-shards.ts";
+import { sampleCallsIn } from "../../../src/scenario/reasoning/scale/sample-calls.ts";
+import { bundleSize } from "../../../src/scenario/reasoning/scale/sample-size.ts";
 import { load } from "../../scenario/small.ts";
 import { errors, expectAlike, type Metric, meanMs, meanOf, medianMs, twinsAt } from "./scaled-twins.ts";
 

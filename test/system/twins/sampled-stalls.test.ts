@@ -2,7 +2,7 @@
 import { mean, range } from "d3-array";
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { load } from "../../scenario/small.ts";
 import { errors } from "./scaled-twins.ts";
 

@@ -2,7 +2,7 @@ import { mean, range } from "d3-array";
 import { expect } from "vitest";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale, sampledServices } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale, sampledServices } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { load } from "../../scenario/small.ts";
 
 const SEEDS = 3;

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { expect } from "vitest";
-import { allFailures } from "../../../src/scenario/failures/catalogue.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
+import { allFailures } from "../../../src/scenario/reasoning/failures/catalogue.ts";
 import { Draft, type ValidDraft } from "../../../src/web/editor/page/draft.ts";
 import type { Panel } from "../../../src/web/editor/page/panel/panel.ts";
 import { panelOf } from "../../../src/web/editor/page/panel/panels.ts";

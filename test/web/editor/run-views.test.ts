@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { loadAny } from "../../../src/scenario/load.ts";
 import { FilesRead } from "../../../src/scenario/read/files-read.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/reasoning/scale/scale-notes.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { answer } from "../../../src/web/editor/answer.ts";
 import type { AnswerPart } from "../../../src/web/editor/messages.ts";

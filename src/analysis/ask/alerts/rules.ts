@@ -1,8 +1,8 @@
 import { LineCounter, parseAllDocuments } from "yaml";
 import { isJsonRecord, type JsonRecord } from "../../../result/resolved.ts";
 import { InputError } from "../../../scenario/input-error.ts";
-import { syntaxErrorText } from "../../../scenario/read/foreign-yaml.ts";
-import { withPlainBlanks } from "../../../scenario/read/odd-text.ts";
+import { syntaxErrorText } from "../../../scenario/text/foreign-yaml.ts";
+import { withPlainBlanks } from "../../../scenario/text/odd-text.ts";
 import { type Reads, readsOf, secondsIn } from "./promql.ts";
 
 /** A rule of a file, as Prometheus reads it. */

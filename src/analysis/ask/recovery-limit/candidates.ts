@@ -5,11 +5,16 @@
  * Candidates come from the scenario. If it has no disturbance, outages of its busiest components are assumed instead.
  */
 import { greatest, groups, sort, sum } from "d3-array";
-import { flowText } from "../../../scenario/edit/flow-text.ts";
-import { allFailures, type Failure, failuresNamed, faultsAt } from "../../../scenario/failures/catalogue.ts";
-import { estimateLoad } from "../../../scenario/flow/flow.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
+import {
+  allFailures,
+  type Failure,
+  failuresNamed,
+  faultsAt,
+} from "../../../scenario/reasoning/failures/catalogue.ts";
+import { estimateLoad } from "../../../scenario/reasoning/flow/flow.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { flowText } from "../../../scenario/text/flow-text.ts";
 import { withoutFaults } from "../../changes/suspects/suspects.ts";
 import { type Disturbance, disturbancesOf, ownRateOf } from "../../search/disturbance.ts";
 import type { Trials } from "../../search/trials.ts";

@@ -5,7 +5,7 @@ import type { Result } from "../../../result/result.ts";
 import { steadyMs } from "../../../run/recovery/recovered.ts";
 import { queueOverload } from "../../../run/settling/overload.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
-import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../scenario/reasoning/scale/scale-notes.ts";
 import type { Action, Scenario } from "../../../scenario/scenario.ts";
 import type { Task } from "../../execute/task.ts";
 import { type Disturbance, disturbancesOf, ownRunWith, runOf } from "../../search/disturbance.ts";

@@ -8,7 +8,7 @@ import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
 import { UTILISATION_CROWDED } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
 import { plus, sumAt } from "../../../result/text/message.ts";
-import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
+import { estimateLoad, utilisationOf } from "../../../scenario/reasoning/flow/flow.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type Boundary, findBoundary } from "../../search/limit/boundary.ts";
 import type { DisturbanceRuns } from "./disturbance-runs.ts";

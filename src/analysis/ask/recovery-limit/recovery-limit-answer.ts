@@ -4,8 +4,8 @@ import { countText, durationText, percentText } from "../../../result/number-tex
 import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
 import { aboutFile, commandText } from "../../../result/text/command-text.ts";
 import { activeFaults } from "../../../scenario/names.ts";
-import { billOf } from "../../../scenario/parameters/bill.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
+import { billOf } from "../../../scenario/reasoning/parameters/bill.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { conditionText } from "../../changes/condition.ts";
 import { missingTimeouts } from "../../changes/settings/blocking-calls.ts";

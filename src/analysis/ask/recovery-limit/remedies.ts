@@ -2,7 +2,7 @@ import { sort } from "d3-array";
 import { isWithin } from "../../../findings/causes/tried.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
-import { extraCost } from "../../../scenario/parameters/levers.ts";
+import { extraCost } from "../../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { changeText, sizesOf } from "../../changes/change.ts";
 import { type Condition, needsHardware } from "../../changes/condition.ts";

@@ -10,7 +10,7 @@ import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { withoutUndefined } from "../../../result/without-undefined.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
-import { demandText } from "../../../scenario/notes/notes-on-connections.ts";
+import { demandText } from "../../../scenario/reasoning/notes/notes-on-connections.ts";
 import { isExcessKnown } from "../../experiment/excess.ts";
 import { SearchRuns } from "../../search/limit/tested.ts";
 import { overridesOf } from "../../search/overrides.ts";

@@ -4,11 +4,11 @@ import { units } from "../../../result/parts/kinds.ts";
 import type { ResourceId } from "../../../result/parts/utilisation.ts";
 import { isOfDatabase, serviceKey } from "../../../result/service-key.ts";
 import { isDatabase } from "../../../scenario/databases/is-database.ts";
-import type { SizeParameter } from "../../../scenario/parameters/levers.ts";
+import type { SizeParameter } from "../../../scenario/reasoning/parameters/levers.ts";
+import { APPLY_RATE, MAX_CONNECTIONS } from "../../../scenario/reasoning/sheet/resource.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { groupCount } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
-import { APPLY_RATE, MAX_CONNECTIONS } from "../../../scenario/sheet/resource.ts";
 import { NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { isOfService, type Size, sizeOfLever } from "./size.ts";
 

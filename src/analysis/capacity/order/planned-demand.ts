@@ -1,6 +1,6 @@
 import type { Demand } from "../../../result/capacity/demand.ts";
-import { requestsInBusiestSecond } from "../../../scenario/flow/rates.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
+import { requestsInBusiestSecond } from "../../../scenario/reasoning/flow/rates.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { demandOf } from "../demand.ts";
 import type { CaseSimulator } from "./cases.ts";

@@ -2,8 +2,8 @@
 import { isScalingMinimum, type Shortage } from "../../../result/capacity/order.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { withoutUndefined } from "../../../result/without-undefined.ts";
-import { capacityOf } from "../../../scenario/sheet/resource.ts";
-import { mostServersOf } from "../../../scenario/sheet/servers.ts";
+import { capacityOf } from "../../../scenario/reasoning/sheet/resource.ts";
+import { mostServersOf } from "../../../scenario/reasoning/sheet/servers.ts";
 import { labelOf } from "./cases.ts";
 import type { Need } from "./estimate/arithmetic.ts";
 

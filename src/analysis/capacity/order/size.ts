@@ -1,7 +1,7 @@
 import type { Overrides } from "../../../result/override-path.ts";
 import type { SizeWords } from "../../../result/parts/kinds.ts";
 import type { ResourceId } from "../../../result/parts/utilisation.ts";
-import { enlarges, type SizeParameter } from "../../../scenario/parameters/levers.ts";
+import { enlarges, type SizeParameter } from "../../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { ServiceSpec } from "../../../scenario/services/work.ts";
 

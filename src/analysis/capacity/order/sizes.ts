@@ -7,10 +7,7 @@ import type { ResourceId } from "../../../result/parts/utilisation.ts";
 import type { Result } from "../../../result/result.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { isDatabase } from "../../../scenario/databases/is-database.ts";
-import { isUndescribed } from "../../../scenario/defaults/undescribed-sizes.ts";
 import { activeActions } from "../../../scenario/names.ts";
-import { type ResourceLoad, resourceLoads } from "../../../scenario/parameters/carrier-links.ts";
-import { extraCost, type SizeParameter, sizeParametersAt } from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
 import { settingOfQueue } from "../../../scenario/parts/actions.ts";
 import { type QueueSpec, queuesByName } from "../../../scenario/parts/queues.ts";
@@ -18,10 +15,17 @@ import { accessServersByRegion, clustersOfCampus } from "../../../scenario/place
 import { regionOfServers } from "../../../scenario/places/new-servers.ts";
 import { namedCampuses, serversPerShard } from "../../../scenario/places/service-places.ts";
 import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
+import { type ResourceLoad, resourceLoads } from "../../../scenario/reasoning/parameters/carrier-links.ts";
+import {
+  extraCost,
+  type SizeParameter,
+  sizeParametersAt,
+} from "../../../scenario/reasoning/parameters/levers.ts";
+import { PARTITIONS } from "../../../scenario/reasoning/sheet/resource.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
-import { PARTITIONS } from "../../../scenario/sheet/resource.ts";
+import { isUndescribed } from "../../../scenario/undescribed-sizes.ts";
 import { NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { limitOverrides } from "../../changes/settings/consumer-scaling.ts";
 import { peakOf } from "../../experiment/peaks.ts";

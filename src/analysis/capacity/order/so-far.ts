@@ -3,7 +3,7 @@ import { priceOf, priceText } from "../../../findings/capacity/order-table.ts";
 import { isConfirmed } from "../../../result/capacity/order.ts";
 import type { OptionSoFar } from "../../../result/capacity/so-far.ts";
 import { mergeOverrides } from "../../../result/override-path.ts";
-import { billOf } from "../../../scenario/parameters/bill.ts";
+import { billOf } from "../../../scenario/reasoning/parameters/bill.ts";
 import { requiredIn } from "../../experiment/judge.ts";
 import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
 import { budgetsIn } from "../../search/limit/tested.ts";

@@ -8,11 +8,11 @@ import { confinedServices } from "../../../scenario/places/confined-services.ts"
 import { hasReplicasAbroad, regionOfCampus } from "../../../scenario/places/locations.ts";
 import { namedCampuses, serversPerShard } from "../../../scenario/places/service-places.ts";
 import { byPlace, lostPlaces } from "../../../scenario/places/surviving.ts";
+import { homesInUse, partsInUse } from "../../../scenario/reasoning/tested/parts-in-use.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
 import { firstServers, type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
-import { homesInUse, partsInUse } from "../../../scenario/tested/parts-in-use.ts";
 import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { combined } from "../change.ts";
 import { allOf, type Condition, onlyIf } from "../condition.ts";

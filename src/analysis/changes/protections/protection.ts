@@ -1,9 +1,9 @@
 import { durationText } from "../../../result/number-text.ts";
 import type { JsonRecord } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
-import { flowText } from "../../../scenario/edit/flow-text.ts";
-import { extraCost, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
+import { extraCost, sizeParametersOf } from "../../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { flowText } from "../../../scenario/text/flow-text.ts";
 import { writtenScenario } from "../../../scenario/write/written.ts";
 import type { SettingChange } from "../settings/change.ts";
 

@@ -1,14 +1,14 @@
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { durationText, percentText } from "../../../result/number-text.ts";
+import { activeFaults } from "../../../scenario/names.ts";
+import { queuesByName } from "../../../scenario/parts/queues.ts";
+import { serversPerShard } from "../../../scenario/places/service-places.ts";
 import {
   estimateLoad,
   estimateLowestLoad,
   type LoadEstimate,
   utilisationOf,
-} from "../../../scenario/flow/flow.ts";
-import { activeFaults } from "../../../scenario/names.ts";
-import { queuesByName } from "../../../scenario/parts/queues.ts";
-import { serversPerShard } from "../../../scenario/places/service-places.ts";
+} from "../../../scenario/reasoning/flow/flow.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
 import { callsOfAccess, callsOfService, listsOf } from "../../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../../scenario/units/unit.ts";

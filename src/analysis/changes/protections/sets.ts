@@ -1,10 +1,10 @@
 import { actsOn, failsSetCalls, hasTrait } from "../../../result/fault-traits.ts";
 import { durationText } from "../../../result/number-text.ts";
-import { estimateLoad, usesDatabase } from "../../../scenario/flow/flow.ts";
-import { meanMs } from "../../../scenario/flow/times.ts";
 import { activeFaults, setCount } from "../../../scenario/names.ts";
-import { notesOnFailover } from "../../../scenario/notes/notes-on-failover.ts";
+import { estimateLoad, usesDatabase } from "../../../scenario/reasoning/flow/flow.ts";
+import { notesOnFailover } from "../../../scenario/reasoning/notes/notes-on-failover.ts";
 import { isInCells } from "../../../scenario/services/shards.ts";
+import { meanMs } from "../../../scenario/services/times.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
 import { duration, share } from "../../../scenario/units/unit.ts";
 import { combined } from "../change.ts";

@@ -4,14 +4,14 @@ import { outOfConnections } from "../../../result/parts/refused-connections.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
 import { listText } from "../../../result/text/listed.ts";
-import { estimateLoad } from "../../../scenario/flow/flow.ts";
-import type { Scenario } from "../../../scenario/scenario.ts";
 import {
   type ConnectionDemand,
   connectionDemands,
   fittingPools,
   SURGE,
-} from "../../../scenario/services/connections.ts";
+} from "../../../scenario/reasoning/flow/connections.ts";
+import { estimateLoad } from "../../../scenario/reasoning/flow/flow.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import { callsOfAccess, callsOfService } from "../../../scenario/services/work.ts";
 import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "./change.ts";

@@ -14,8 +14,8 @@ import {
   type QueueSpec,
   queuesByName,
 } from "../../../scenario/parts/queues.ts";
+import { neededAtPeak } from "../../../scenario/reasoning/sheet/needed-consumers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { neededAtPeak } from "../../../scenario/sheet/needed-consumers.ts";
 import type { SettingChange } from "./change.ts";
 
 /** A queue whose autoscaler has added consumers in a run, or would need to. */

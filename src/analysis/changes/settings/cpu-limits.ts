@@ -1,7 +1,7 @@
 import { throttledServices } from "../../../findings/moments/throttled.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
-import { busyCores, busyPlaces, estimateLoad } from "../../../scenario/flow/flow.ts";
+import { busyCores, busyPlaces, estimateLoad } from "../../../scenario/reasoning/flow/flow.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { callsForRequests } from "../../../scenario/services/work.ts";
 import { onlyIf } from "../condition.ts";

@@ -1,8 +1,8 @@
 import { isDatabase } from "../../../scenario/databases/is-database.ts";
-import { callsOf, operationsOf, type WorkStep } from "../../../scenario/flow/operations.ts";
-import { meanMs, timesNeeded } from "../../../scenario/flow/times.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { customNamesIn } from "../../../scenario/schema/custom-names.ts";
+import { callsOf, operationsOf, type WorkStep } from "../../../scenario/services/operations.ts";
+import { meanMs, timesNeeded } from "../../../scenario/services/times.ts";
 import {
   asksSet,
   callsOfService,

@@ -1,9 +1,9 @@
 import { isOn } from "../../../result/figures/budget-figures.ts";
 import { durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
-import { quantileMs, timesNeeded } from "../../../scenario/flow/times.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { shardCount } from "../../../scenario/services/shards.ts";
+import { quantileMs, timesNeeded } from "../../../scenario/services/times.ts";
 import { callsOfService, serverCount } from "../../../scenario/services/work.ts";
 import { duration } from "../../../scenario/units/unit.ts";
 import { twoDigits } from "../../search/limit/boundary.ts";

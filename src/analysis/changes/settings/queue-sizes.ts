@@ -9,12 +9,12 @@
 import { allDigitsText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
-import { callersIn, traverseCalls } from "../../../scenario/flow/call-graph.ts";
-import { estimateLoad } from "../../../scenario/flow/flow.ts";
-import { outageEffectsOf } from "../../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../../scenario/parts/services.ts";
 import { timeoutOf } from "../../../scenario/patience.ts";
+import { estimateLoad } from "../../../scenario/reasoning/flow/flow.ts";
+import { outageEffectsOf } from "../../../scenario/reasoning/flow/silence.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { callersIn, traverseCalls } from "../../../scenario/services/call-graph.ts";
 import { callsOfService } from "../../../scenario/services/work.ts";
 import { combined } from "../change.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";

@@ -1,10 +1,10 @@
 /** The changes that the symptoms of a run suggest, and what each demands of its user. */
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
-import { addedCost } from "../../../scenario/parameters/bill.ts";
-import { sizeParametersOf } from "../../../scenario/parameters/levers.ts";
+import { workRangeOf } from "../../../scenario/reasoning/flow/work-range.ts";
+import { addedCost } from "../../../scenario/reasoning/parameters/bill.ts";
+import { sizeParametersOf } from "../../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { workRangeOf } from "../../../scenario/services/work-range.ts";
 import { type Change, combined, sizesOf } from "../../changes/change.ts";
 import { onlyIf } from "../../changes/condition.ts";
 import type { SettingChange } from "../../changes/settings/change.ts";

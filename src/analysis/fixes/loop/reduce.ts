@@ -3,7 +3,7 @@ import { sort } from "d3-array";
 import { isClearlyMore } from "../../../result/derived/significance.ts";
 import { headroomByPart } from "../../../result/parts/headroom.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
-import { enlarges } from "../../../scenario/parameters/levers.ts";
+import { enlarges } from "../../../scenario/reasoning/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { combined } from "../../changes/change.ts";
 import { demandOn } from "../../changes/demand.ts";

@@ -1,4 +1,4 @@
-import { writersOfCells } from "../../../scenario/services/cells.ts";
+import { writersOfCells } from "../../../scenario/reasoning/tested/parts-in-use.ts";
 import { watchFailures } from "../../measure/set-writes.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
 import type { RegionEdge } from "../region-edge.ts";

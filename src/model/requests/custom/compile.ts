@@ -1,12 +1,12 @@
 import { disjoint } from "d3-array";
 import { compileDistribution } from "../../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../../kernel/distribution.ts";
-import { traverseCalls } from "../../../scenario/flow/call-graph.ts";
-import { hasCalls } from "../../../scenario/flow/operations.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { ServiceWork } from "../../../scenario/parts/services.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { traverseCalls } from "../../../scenario/services/call-graph.ts";
 import { reachOf } from "../../../scenario/services/cells.ts";
+import { hasCalls } from "../../../scenario/services/operations.ts";
 import {
   isOfSet,
   itemsOfWork,

@@ -1,7 +1,7 @@
 import { compileDistribution } from "../../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../../kernel/distribution.ts";
-import { feedOfItem } from "../../../scenario/scale/hot-rows.ts";
-import { simulatedRows } from "../../../scenario/scale/item-rows.ts";
+import { feedOfItem } from "../../../scenario/reasoning/scale/hot-rows.ts";
+import { simulatedRows } from "../../../scenario/reasoning/scale/item-rows.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SetIndex } from "../../base/numbers.ts";
 import type { SitePlan } from "../../parameters/plan.ts";

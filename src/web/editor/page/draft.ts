@@ -1,16 +1,16 @@
 import type { z } from "zod";
 import type { SystemParts } from "../../../report/map/parts.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
+import { schemaOf } from "../../../scenario/checks/check-tree.ts";
 import { EditedText, type Path } from "../../../scenario/edit/edited-text.ts";
 import { InputError } from "../../../scenario/input-error.ts";
 import { type Loaded, loadAny } from "../../../scenario/load.ts";
 import { formatProblem, type Problem } from "../../../scenario/problem.ts";
-import { nodeAt, plainValue } from "../../../scenario/read/located.ts";
 import type { Reading } from "../../../scenario/read/reading.ts";
 import type { AnyScenario, Scenario } from "../../../scenario/scenario.ts";
-import { schemaOf } from "../../../scenario/schema/check-tree.ts";
 import { schemaAt } from "../../../scenario/schema/issues.ts";
 import { defaultOf } from "../../../scenario/schema/schema-walk.ts";
+import { nodeAt, plainValue } from "../../../scenario/text/located.ts";
 import { onlyFiles, readerOf } from "../given-files.ts";
 import type { GivenFiles } from "../messages.ts";
 import { dependentOf } from "./changes/dependents.ts";

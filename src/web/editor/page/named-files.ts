@@ -1,9 +1,9 @@
 import { basename, normalize } from "pathe";
 import { measuredFilesIn, pathFrom } from "../../../scenario/edit/inherited.ts";
-import { childOf } from "../../../scenario/read/located.ts";
-import { wordAt } from "../../../scenario/read/merge.ts";
-import { parseYaml } from "../../../scenario/read/parse-yaml.ts";
 import { SIZE_MAX } from "../../../scenario/read/read-source.ts";
+import { wordAt } from "../../../scenario/schema/merge.ts";
+import { childOf } from "../../../scenario/text/located.ts";
+import { parseYaml } from "../../../scenario/text/parse-yaml.ts";
 import type { GivenFiles } from "../messages.ts";
 
 const VERSION = /(?:^|[{,])\s*"?version"?\s*:/m;

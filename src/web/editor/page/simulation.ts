@@ -6,7 +6,7 @@ import { allDigitsText, durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { applyOverrides } from "../../../scenario/edit/apply-overrides.ts";
 import type { EditedText } from "../../../scenario/edit/edited-text.ts";
-import { allFailures, faultsAt } from "../../../scenario/failures/catalogue.ts";
+import { allFailures, faultsAt } from "../../../scenario/reasoning/failures/catalogue.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { AnswerPart, PageScale, TextProblem, TimelineBar } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";

@@ -1,11 +1,11 @@
+import { schemaOf } from "../../../scenario/checks/check-tree.ts";
 import { EditedText } from "../../../scenario/edit/edited-text.ts";
 import { InputError } from "../../../scenario/input-error.ts";
 import { loadAny } from "../../../scenario/load.ts";
 import { measuredMembers } from "../../../scenario/parts/traffic.ts";
 import { type Derived, derivedText } from "../../../scenario/read/derived-file.ts";
 import { readExtended } from "../../../scenario/read/extend.ts";
-import { plainValue } from "../../../scenario/read/located.ts";
-import { schemaOf } from "../../../scenario/schema/check-tree.ts";
+import { plainValue } from "../../../scenario/text/located.ts";
 import { onlyFiles, readerOf } from "../given-files.ts";
 import { inheritedValue } from "./changes/inherited.ts";
 import type { SharedSystem } from "./shared-system.ts";

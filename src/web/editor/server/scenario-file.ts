@@ -3,8 +3,8 @@ import { existsSync, readFileSync, readlinkSync, realpathSync, type Stats, statS
 import { basename, dirname, join, resolve } from "node:path";
 import { formatProblem } from "../../../scenario/problem.ts";
 import { DISK } from "../../../scenario/read/disk.ts";
-import { parseYaml } from "../../../scenario/read/parse-yaml.ts";
-import { whyUnreadable } from "../../../scenario/read/unreadable.ts";
+import { parseYaml } from "../../../scenario/text/parse-yaml.ts";
+import { whyUnreadable } from "../../../scenario/text/unreadable.ts";
 import { type FileText, fileText, writtenLike } from "../file-text.ts";
 import { writeKeepingAccess } from "./write-file.ts";
 

@@ -13,7 +13,7 @@ import { unansweredRequests } from "../../../../src/result/derived/unanswered.ts
 import { seedsOf } from "../../../../src/result/seeds.ts";
 import { run } from "../../../../src/run/run.ts";
 import { limitsOf } from "../../../../src/scenario/budgets/limits-of.ts";
-import { coarsestScale } from "../../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
 import { asked } from "../asked.ts";
 import { type Examined, reader } from "./examined.ts";

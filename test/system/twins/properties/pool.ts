@@ -1,5 +1,5 @@
 /** Compares a queue in a scaled run, whose messages come from a flow, with the same queue at 1/1. */
-import { coarsestScale } from "../../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { type Event, isFault, timed } from "../events.ts";
 import { examplesOf } from "../examples.ts";
 import { type Pair, type Property, titleOf } from "../property.ts";

@@ -1,4 +1,4 @@
-import { coarsestScale } from "../../../../src/scenario/scale/scale-notes.ts";
+import { coarsestScale } from "../../../../src/scenario/reasoning/scale/scale-notes.ts";
 import { type Event, type Kind, kindOf, timed } from "../events.ts";
 import { examplesOf, KINDS } from "../examples.ts";
 import { type Pair, type Property, titleOf } from "../property.ts";

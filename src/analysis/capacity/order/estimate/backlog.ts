@@ -5,11 +5,11 @@ import { longestScaledWaitMs, type ScaledConsumers } from "../../../../model/que
 import { hasTrait } from "../../../../result/fault-traits.ts";
 import { timedQueue } from "../../../../result/figures/target.ts";
 import { allowedAgeOf } from "../../../../scenario/budgets/allowed-age.ts";
-import { estimateLoad } from "../../../../scenario/flow/flow.ts";
 import { activeFaults, periodOfFault } from "../../../../scenario/names.ts";
 import { firstConsumers, type QueueSpec, queuesByName } from "../../../../scenario/parts/queues.ts";
+import { estimateLoad } from "../../../../scenario/reasoning/flow/flow.ts";
+import type { Demand } from "../../../../scenario/reasoning/sheet/demands.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
-import type { Demand } from "../../../../scenario/sheet/demands.ts";
 import type { Situation } from "./situations.ts";
 
 /** The age that a queue's required budgets allow; without any, its `allowedLag` [ms]. */

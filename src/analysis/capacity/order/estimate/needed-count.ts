@@ -2,19 +2,19 @@
 
 import { max, mean, min, sum } from "d3-array";
 import { isScalingMinimum } from "../../../../result/capacity/order.ts";
-import { busiestSetShare } from "../../../../scenario/failures/sets.ts";
-import { estimateLoad } from "../../../../scenario/flow/flow.ts";
 import { serversPerShard } from "../../../../scenario/places/service-places.ts";
-import { connectionDemands, likelyMaximum } from "../../../../scenario/services/connections.ts";
-import type { ServiceSpec } from "../../../../scenario/services/work.ts";
-import { type Demand, withSeries } from "../../../../scenario/sheet/demands.ts";
+import { busiestSetShare } from "../../../../scenario/places/sets.ts";
+import { connectionDemands, likelyMaximum } from "../../../../scenario/reasoning/flow/connections.ts";
+import { estimateLoad } from "../../../../scenario/reasoning/flow/flow.ts";
+import { type Demand, withSeries } from "../../../../scenario/reasoning/sheet/demands.ts";
 import {
   APPLY_RATE,
   capacityOf,
   MAX_CONNECTIONS,
   workingConsumers,
-} from "../../../../scenario/sheet/resource.ts";
-import { mostServersOf, scaledServers, serversWith } from "../../../../scenario/sheet/servers.ts";
+} from "../../../../scenario/reasoning/sheet/resource.ts";
+import { mostServersOf, scaledServers, serversWith } from "../../../../scenario/reasoning/sheet/servers.ts";
+import type { ServiceSpec } from "../../../../scenario/services/work.ts";
 import { type Count, NO_LIMIT } from "../../../../scenario/units/unit.ts";
 import { PART_WINDOW_MS } from "../../../../scenario/windows.ts";
 import { countIn, type Layout, type Layouts } from "../layout.ts";

@@ -1,13 +1,18 @@
 /** The situations that a purchase is for, each with the demand on all resources. */
 import { bisectRight } from "d3-array";
 import type { Span } from "../../../../result/span.ts";
-import { faultsAt } from "../../../../scenario/failures/catalogue.ts";
 import { activeFaults, faultInWords, isWithin, periodOfFault } from "../../../../scenario/names.ts";
 import { faultsSchema } from "../../../../scenario/parts/faults.ts";
+import { faultsAt } from "../../../../scenario/reasoning/failures/catalogue.ts";
+import {
+  type Demand,
+  degraded,
+  demandsOf,
+  withSeries,
+} from "../../../../scenario/reasoning/sheet/demands.ts";
+import { type Disturbance, disturbanceOf } from "../../../../scenario/reasoning/sheet/during-faults.ts";
+import type { Traffic } from "../../../../scenario/reasoning/sheet/traffic.ts";
 import type { Fault, Scenario } from "../../../../scenario/scenario.ts";
-import { type Demand, degraded, demandsOf, withSeries } from "../../../../scenario/sheet/demands.ts";
-import { type Disturbance, disturbanceOf } from "../../../../scenario/sheet/during-faults.ts";
-import type { Traffic } from "../../../../scenario/sheet/traffic.ts";
 import type { FailureCase } from "../../failure-cases.ts";
 
 export interface Situation extends Pick<Disturbance, "lostOf"> {

@@ -3,14 +3,14 @@
 import { max, min, sum } from "d3-array";
 import { isOn } from "../../../../result/figures/budget-figures.ts";
 import { oncePer } from "../../../../result/once-per.ts";
-import { reachOfSteps, SETS } from "../../../../scenario/failures/reach.ts";
-import { operationsOf } from "../../../../scenario/flow/operations.ts";
-import { meanMs, quantileMs, timesNeeded } from "../../../../scenario/flow/times.ts";
-import { waitingShare } from "../../../../scenario/scale/pools.ts";
+import { reachOfSteps, SETS } from "../../../../scenario/reasoning/failures/reach.ts";
+import { waitingShare } from "../../../../scenario/reasoning/scale/pools.ts";
+import type { Demand } from "../../../../scenario/reasoning/sheet/demands.ts";
+import { keyOf } from "../../../../scenario/reasoning/sheet/resource.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
+import { operationsOf } from "../../../../scenario/services/operations.ts";
+import { meanMs, quantileMs, timesNeeded } from "../../../../scenario/services/times.ts";
 import { listsOf, type ServiceSpec } from "../../../../scenario/services/work.ts";
-import type { Demand } from "../../../../scenario/sheet/demands.ts";
-import { keyOf } from "../../../../scenario/sheet/resource.ts";
 import type { Situation } from "./situations.ts";
 
 /** At most this share of the requests may wait longer than `ms`. */

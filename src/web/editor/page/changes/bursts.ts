@@ -1,7 +1,7 @@
 import type { Span } from "../../../../result/span.ts";
-import { followingRequests, peakRpsIn } from "../../../../scenario/checks/traffic.ts";
 import { curvesOf } from "../../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
+import { followingRequests, peakRpsIn } from "../../../../scenario/traffic-outline.ts";
 import { rate } from "../../../../scenario/units/unit.ts";
 import type { Edit } from "../draft.ts";
 import { clockOf } from "../run-clock.ts";

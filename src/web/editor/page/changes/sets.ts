@@ -3,8 +3,8 @@ import type { EditedText } from "../../../../scenario/edit/edited-text.ts";
 import { defaultTurns, idcIds, setName, setNames } from "../../../../scenario/names.ts";
 import { type ServerCounts, totalOf } from "../../../../scenario/parts/access.ts";
 import { campusesOfSets, regionOfCampus } from "../../../../scenario/places/locations.ts";
+import { partsInUse } from "../../../../scenario/reasoning/tested/parts-in-use.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
-import { partsInUse } from "../../../../scenario/tested/parts-in-use.ts";
 import type { ValidDraft } from "../draft.ts";
 import { serversByPlace, setServers } from "./servers.ts";
 

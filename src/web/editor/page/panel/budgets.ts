@@ -2,8 +2,8 @@ import { BUDGET_FIGURES, type BudgetFigureName } from "../../../../result/figure
 import type { JsonRecord } from "../../../../result/resolved.ts";
 import { recoveryStart } from "../../../../scenario/budgets/budget-span.ts";
 import { faultNames, isLeftOut } from "../../../../scenario/names.ts";
+import { partsInUse } from "../../../../scenario/reasoning/tested/parts-in-use.ts";
 import { reportedSteps } from "../../../../scenario/steps.ts";
-import { partsInUse } from "../../../../scenario/tested/parts-in-use.ts";
 import { identifierOf, unusedName } from "../changes/names.ts";
 import { renameId } from "../changes/rename-part.ts";
 import type { ValidDraft } from "../draft.ts";

@@ -1,6 +1,6 @@
 import { mapId } from "../../../../result/component-id.ts";
 import { setNames } from "../../../../scenario/names.ts";
-import { partsInUse } from "../../../../scenario/tested/parts-in-use.ts";
+import { partsInUse } from "../../../../scenario/reasoning/tested/parts-in-use.ts";
 import { hasSets } from "../changes/sets.ts";
 import type { ValidDraft } from "../draft.ts";
 import type { Field } from "../fields/controls.ts";

@@ -2,7 +2,7 @@ import { shuffler } from "d3-array";
 import type { SystemParts } from "../../../../report/map/parts.ts";
 import type { Span } from "../../../../result/span.ts";
 import type { EditedText } from "../../../../scenario/edit/edited-text.ts";
-import { allFailures, faultsAt, firstOfLike } from "../../../../scenario/failures/catalogue.ts";
+import { allFailures, faultsAt, firstOfLike } from "../../../../scenario/reasoning/failures/catalogue.ts";
 import type { GivenFiles } from "../../messages.ts";
 import { BURST_FACTORS, burst } from "../changes/bursts.ts";
 import { partPath } from "../changes/calls.ts";
