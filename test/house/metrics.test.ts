@@ -18,7 +18,7 @@ const EXCEPTIONS = {
   "src/web/editor/page/panel/budgets.ts": "the buttons that write a budget",
 };
 
-/** Names that results also use for counts, events or series. They count only beside the word `figure` or `metric`. */
+/** Names that results also use for counts, events or series. They count only beside the word `figure`. */
 const HOMONYMS =
   `latency availability refused failed recovery lag lostWrites staleReads lateCredits moneyRight soldOut lapsed count
   utilisation rto goodput amplification`.split(/\s+/);

@@ -74,7 +74,7 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<Extract<Budget, { figur
   lateCredits: [stoppedQueue, blockedQueue, waitingMessages, laterScaleDown],
   lateRecords: [stoppedQueue, blockedQueue, waitingMessages, laterScaleDown],
   bookLag: [stoppedQueue, blockedQueue, unwrittenRecords, laterScaleDown],
-  wrongRecords: [stoppedQueue, blockedQueue, goneMessages, exposedWrites],
+  wrongRecords: [stoppedQueue, blockedQueue, goneMessages, exposedWrites, laterScaleDown],
   moneyRight: OF_CATCHING_UP,
   allRight: OF_CATCHING_UP,
   ledgerError: [stoppedQueue, uncreditedMoney],
@@ -87,7 +87,7 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<Extract<Budget, { figur
   staleReads: "it describes the reads that were answered",
   staleAge: "it describes the reads that were answered",
   lapsed: "it describes the answers",
-  count: [stoppedQueue, exposedWrites],
+  count: [stoppedQueue, exposedWrites, laterScaleDown],
   timeToMask: "a mask that never came leaves no value",
   soldOut: "a stock that never sold out leaves no value",
 };

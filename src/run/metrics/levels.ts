@@ -29,9 +29,12 @@ export function observeLevels(
   const asked = askedParts(budget, params.scenario);
   const groups = budget.judge === "each" ? asked.map((part) => [part]) : [asked];
   const inPeriod = periodMeter(budget, run);
+  // A file with a single set does not know that set's name.
+  const hasUnnamedSet = params.scenario.sets.count === 1 && figureHas(budget, "about", "messages");
   const highestIn = (group: readonly string[], slice: Span) => {
     const seen = inPeriod(slice, (view, within) => highestLevel(view, of, new Set(group), within));
-    return corrected(seen, group, slice, span);
+    const level = corrected(seen, group, slice, span);
+    return hasUnnamedSet && level.kind === "level" ? { ...level, part: "" } : level;
   };
   const parts = groups.map((group) => ({
     part: budget.judge === "each" ? (group[0] ?? "") : "",

@@ -59,9 +59,7 @@ function observeAge(
     const isOpen = budget.when === undefined && slice.toMs === period.toMs;
     const hasEnd = slice.fromMs < world.nowMs && (world.nowMs <= slice.toMs || isOpen);
     const waiting = hasEnd ? withLastAge(seen, budget, world, sets, slice) : seen;
-    const age = withLossAge(waiting, ageOfLost(budget, world, sets, slice));
-    // A file with a single set does not know that set's name.
-    return scenario.sets.count === 1 && age.kind === "level" ? { ...age, part: "" } : age;
+    return withLossAge(waiting, ageOfLost(budget, world, sets, slice));
   });
   const lostMs = ageOfLost(budget, world, askedParts(budget, scenario), ages.span)?.value;
   return withStoppedAge({ ...ages, notes: lostMs ? { lostCountAsMs: lostMs } : {} }, budget, world);

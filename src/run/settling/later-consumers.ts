@@ -5,6 +5,7 @@
 
 import { range } from "d3-array";
 import { longestScaledWaitMs } from "../../model/queues/scaled-backlog.ts";
+import { isOn } from "../../result/figures/budget-figures.ts";
 import { limitedQueue } from "../../result/figures/target.ts";
 import type { Result } from "../../result/result.ts";
 import { allowedAgeOf } from "../../scenario/budgets/allowed-age.ts";
@@ -15,6 +16,7 @@ import { busiestSetShare } from "../../scenario/places/sets.ts";
 import { busyPlaces, estimateLowestLoad } from "../../scenario/reasoning/flow/flow.ts";
 import { workingConsumers } from "../../scenario/reasoning/sheet/resource.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { NO_LIMIT } from "../../scenario/units/unit.ts";
 
 /** With fewer busy consumers on average, ten polls in a row find no message about once an hour, or more often. */
 const IDLE_BUSY = 0.5;
@@ -25,6 +27,8 @@ export interface LaterBacklog {
   readonly kept: number;
   /** The age that messages reach until it has added enough again [ms]. */
   readonly ageMs: number;
+  /** The messages that then wait in one instance of the queue. */
+  readonly depth: number;
 }
 
 /** Undefined without an autoscaler, if the consumers that it keeps are enough, or if all that it may add are too few. */
@@ -42,10 +46,11 @@ export function laterBacklog(scenario: Scenario, name: string, { clock }: Result
   const startMs = spec.start?.takes ?? 0;
   const startsMs = range(0, KEDA.calmMs + startMs, STEP_MS);
   const messages = { startsMs, stepMs: STEP_MS, demand: startsMs.map(() => busy), messageMs };
-  const ageMs = longestScaledWaitMs(spec, messages, { rule, partitions, capacityWith }, kept);
+  const fluidMs = longestScaledWaitMs(spec, messages, { rule, partitions, capacityWith }, kept);
   // A backlog that grows slowly takes longer than that to reach the autoscaler's target.
   const atTargetMs = busy > capacityWith(1) ? (1 + SCALING_TOLERANCE) * rule.backlog * messageMs : 0;
-  return { kept, ageMs: Math.max(ageMs, atTargetMs) };
+  const ageMs = Math.max(fluidMs, atTargetMs);
+  return { kept, ageMs, depth: (ageMs * busy) / messageMs };
 }
 
 /** `laterBacklog`, if the backlog at the end of a run grows only until its autoscaler acts. The estimate knows no faults. */
@@ -63,9 +68,14 @@ export function backlogUntilScaled(
 /** A run's age may differ from the estimate by this factor. */
 const ERROR = 1.25;
 
-export function isHarmless({ ageMs }: LaterBacklog, budget: Budget, { queues }: Scenario): boolean {
-  const allowedLagMs = queuesByName(queues).get(limitedQueue(budget))?.allowedLag ?? queues.allowedLag;
-  return ERROR * ageMs <= allowedAgeOf(budget, allowedLagMs);
+/** Whether a backlog stays clearly within a budget on its queue, and within the limits at which the queue gives up messages. */
+export function isHarmless({ ageMs, depth }: LaterBacklog, budget: Budget, { queues }: Scenario): boolean {
+  const spec = queuesByName(queues).get(limitedQueue(budget));
+  const { allowedLag = queues.allowedLag, ttl = NO_LIMIT, depthMax = NO_LIMIT } = spec ?? {};
+  const isCounter = isOn(budget, "counter");
+  const ageMaxMs = isCounter ? allowedLag : allowedAgeOf(budget, allowedLag);
+  const allowedDepth = isCounter && budget.of.endsWith(".depthPeak") ? (budget.max ?? NO_LIMIT) : NO_LIMIT;
+  return ERROR * ageMs <= Math.min(ageMaxMs, ttl) && ERROR * depth <= Math.min(allowedDepth, depthMax);
 }
 
 /** -1 if the longest wait in a run is clearly shorter than the estimate, 1 if it is clearly longer, and otherwise 0. */

@@ -167,6 +167,22 @@ describe("A budget on the age", () => {
 });
 
 test.each([
+  ["figure: count, of: books.jobs.late, max: 0", []],
+  ["figure: count, of: books.jobs.depthPeak, max: 500", keys("allowedLag=90s")],
+  ["figure: wrongRecords, of: jobs, max: 0", keys("ttl=10s")],
+  ["figure: queueAge, queue: jobs, max: 90s", keys("ttl=10s")],
+])("The budget %s is left open if the backlog after a scale-down would miss it.", async (budget, limits) => {
+  const isOpen = async (...set: string[]) => {
+    const busy = ["run.to=40s", rate(50), ...keys("consumers=8", "scaling.backlog=50"), ...limits];
+    const { budgets } = await runObserved(
+      scenarioOf(SHOP, [...busy, `budgets=[{id: b, ${budget}}]`, ...set]),
+    );
+    return unsettledIn(budgets) !== undefined;
+  };
+  expect([await isOpen(), await isOpen(...keys("scaling.min=6"))]).toEqual([true, false]);
+});
+
+test.each([
   [keys("scaling.min=101"), "queues.jobs.scaling.max"],
   [keys("consumers=none"), "queues.jobs.consumers"],
   [keys("consumers=2", "scaling.max={all: 8}"), "queues.jobs.scaling.max"],

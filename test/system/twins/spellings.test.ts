@@ -1,8 +1,11 @@
 /** Budgets that limit the same thing get the same treatment, whichever metric spells it. */
+
 import { expect, test } from "vitest";
 import { pathOfGoal } from "../../../src/analysis/capacity/goal-path.ts";
 import { allowedAgeMs } from "../../../src/analysis/capacity/order/estimate/backlog.ts";
 import { goalsForQueues } from "../../../src/analysis/experiment/budgets.ts";
+import { impactOf } from "../../../src/findings/impact.ts";
+import { judgementOf } from "../../../src/findings/judgement.ts";
 import { headroomByPart } from "../../../src/result/parts/headroom.ts";
 import { run } from "../../../src/run/run.ts";
 import { figureOfEveryRun } from "../../../src/scenario/budgets/limits-of.ts";
@@ -71,6 +74,11 @@ test("A plan sizes consumers for the allowed lag if a budget limits the late sha
   expect(allowedAgeMs(scenarioOf(OWNERS, [both]), "jobs")).toBe(10_000);
 });
 
+test("A deadline for catching up does not lower the age for which a plan sizes consumers.", () => {
+  const both = `budgets=[{id: a, ${AGES[0]}}, {id: b, ${TIMES[1]}}]`;
+  expect(allowedAgeMs(scenarioOf(OWNERS, [both]), "jobs")).toBe(30_000);
+});
+
 test.each([SHARES[1], ...AGES])("Only the queue is a bottleneck for %s.", async (keys) => {
   const scenario = withBudget(keys, "run.to=20s", "traffic.order.background.0.rate=100/s");
   const result = await run(scenario);
@@ -84,4 +92,32 @@ test("A budget on a queue concerns its broker, even if a database has the same n
   const scenario = withBudget(SHARES[1], "databases.jobs={writes: {save: [wait: 1ms]}}");
   const [budget, [fault]] = [scenario.budgets[0] as Budget, scenario.faults];
   expect(fault && canReach(budget, scenario)(fault)).toBe(true);
+});
+
+const SHOP = `version: 1
+name: A full service beside a slow one
+defaults: neutral
+run: {to: 20s}
+client: {retries: 0}
+traffic: {page: {background: [{rate: 40/s}]}, buy: {background: [{rate: 20/s}]}}
+requests: {page: {does: [call: web]}, buy: {core: false, does: [call: pay]}}
+services:
+  web: {threads: 100, does: [wait: 500ms]}
+  pay: {threads: 1, queue: 1, does: [wait: 100ms]}
+`;
+const shopWith = (keys: string, ...set: string[]) =>
+  run(scenarioOf(SHOP, [`budgets=[{id: b, ${keys}}]`, ...set]));
+
+test.each(["figure: availability, min: 99%", "figure: refused, max: 1%"])(
+  "With %s, the impact is that of the requests which miss it.",
+  async (keys) => {
+    expect(impactOf(await shopWith(`${keys}, steps: [buy]`)).step).toBe("buy");
+  },
+);
+
+test.each(["latency", "meanLatency"])("A missed budget on %s is an impact.", async (figure) => {
+  expect(
+    judgementOf(await shopWith(`figure: ${figure}, step: page, max: 100ms`, "services.pay.threads=100"))
+      .impactKind,
+  ).toBe("other");
 });

@@ -3,6 +3,7 @@
 import { min } from "d3-array";
 import { longestScaledWaitMs, type ScaledConsumers } from "../../../../model/queues/scaled-backlog.ts";
 import { hasTrait } from "../../../../result/fault-traits.ts";
+import { figureHas } from "../../../../result/figures/budget-figures.ts";
 import { timedQueue } from "../../../../result/figures/target.ts";
 import { allowedAgeOf } from "../../../../scenario/budgets/allowed-age.ts";
 import { activeFaults, periodOfFault } from "../../../../scenario/names.ts";
@@ -15,9 +16,12 @@ import type { Situation } from "./situations.ts";
 /** The age that a queue's required budgets allow; without any, its `allowedLag` [ms]. */
 export function allowedAgeMs({ budgets, queues }: Scenario, queue: string): number {
   const allowedLagMs = queuesByName(queues).get(queue)?.allowedLag ?? queues.allowedLag;
-  const required = budgets.filter(
-    (budget) => timedQueue(budget) === queue && budget.severity === "error" && budget.max !== undefined,
-  );
+  // A deadline for catching up allows any age before it.
+  const required = budgets
+    .filter((budget) => !figureHas(budget, "period", "since"))
+    .filter(
+      (budget) => timedQueue(budget) === queue && budget.severity === "error" && budget.max !== undefined,
+    );
   return min(required, (budget) => allowedAgeOf(budget, allowedLagMs)) ?? allowedLagMs;
 }
 
