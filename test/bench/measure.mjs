@@ -1,9 +1,11 @@
 // What every bench here is told on the command line, and how all of them measure and print: one JSON object a line.
+import { spawnSync } from "node:child_process";
+import { readFileSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 const { values } = parseArgs({
   options: {
@@ -44,6 +46,23 @@ export function cpuSeconds(work) {
 
 export function secondsSince(begin) {
   const { user, system } = process.cpuUsage(begin);
+  return (user + system) / 1e6;
+}
+
+/** Processor time of a command with all its threads [s]. A busy machine stretches it less than the time that passes. */
+export function commandSeconds(words, folder, { endsAtFirstLine = false } = {}) {
+  const file = join(folder, "cpu.json");
+  const atExit = `process.on("exit", () => writeFileSync(${JSON.stringify(file)}, JSON.stringify(process.cpuUsage())));`;
+  const atFirstLine = endsAtFirstLine ? "process.stdout.write = () => process.exit();" : "";
+  const preload = `import { writeFileSync } from "node:fs"; ${atExit} ${atFirstLine}`;
+  const options = ["--import", `data:text/javascript,${encodeURIComponent(preload)}`];
+  const command = [...options, join(build, "bin/hongbao.js"), ...words];
+  const { status } = spawnSync(process.execPath, command, { cwd: folder, stdio: "ignore" });
+  // A check that finds a missed budget ends with 1.
+  if (status !== 0 && status !== 1) throw new Error(`${words.join(" ")} ended with ${status}`);
+  const { user, system } = JSON.parse(readFileSync(file, "utf8"));
+  // Stored runs would spare the next command its simulations.
+  rmSync(join(folder, "reports"), { recursive: true, force: true });
   return (user + system) / 1e6;
 }
 
