@@ -27,7 +27,7 @@ export const runSchema = z
     ).optional(),
     begin: momentLeaf({
       description:
-        "Time at which measuring begins. The simulation starts a minute earlier, with an empty system, to warm up",
+        "Time at which measuring begins. The simulation first warms up for at least a minute, or longer to include earlier faults and backlogs",
       assumed: "the whole scenario by default",
     }).prefault("0s"),
     to: momentLeaf({
