@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { labSchema } from "../lab/lab-scenario.ts";
+import { QUEUES } from "../parts/queues.ts";
 import { architectureSchema } from "../scenario.ts";
 import { distributionDefinition, distributionJsonSchema } from "../schema/distribution.ts";
 import { NAME } from "../schema/leaf.ts";
@@ -29,7 +30,7 @@ const META_KEYS = [
  */
 export function scenarioJsonSchema(): object {
   const lab = membersOfKind(labSchema);
-  const architecture = membersOfKind(architectureSchema());
+  const architecture = withOwnQueues(membersOfKind(architectureSchema()));
   // A file that extends a lab inherits its `kind`.
   const labKeys = Object.keys(lab.properties).filter((key) => !(key in architecture.properties));
   const isLab = [
@@ -68,6 +69,14 @@ function membersOfKind(schema: z.ZodType): Schema & { properties: Schema } {
     patternProperties,
     additionalProperties,
   };
+}
+
+/** An own queue may have the name of an optional queue of the gala, such as "orders". Its keys include those of that queue. */
+function withOwnQueues<Members extends { properties: Schema }>(members: Members): Members {
+  const queues = members.properties.queues as { properties: Schema; additionalProperties: Schema };
+  const own = QUEUES.flatMap((name) => (name === "wallet" ? [] : [[name, queues.additionalProperties]]));
+  const properties = { ...queues.properties, ...Object.fromEntries(own) };
+  return { ...members, properties: { ...members.properties, queues: { ...queues, properties } } };
 }
 
 export const EXTENDS = {

@@ -35,6 +35,7 @@ test.each([
   "faults: [{kind: slowReplicas, sets: [set-00], factor: 1.5, at: 20:01}]",
   "faults: [{kind: partitionReplicas, sets: all, replicas: [2], callers: 10%, at: 20:01}]",
   "extends: x.yaml\nservices: {web: {servers: 3}, old: null}",
+  "defaults: neutral\nqueues: {orders: {partitions: 6, readBy: owner}}",
   "packets: {won: {shares: {1: 50%, 2: 50%}}}",
   "x-few: {servers: 5}\naccess: {x-note: few, <<: {servers: 5}}",
   "access: {serviceTime: {file: results.jtl, column: elapsed}}",
