@@ -235,6 +235,17 @@ requests: {look: {does: [{call: store}]}}
 faults: [{kind: grayService, service: store, servers: 1, frozen: true, at: 500ms}]
 `;
 
+/** An operator adds a second owner to a queue that has fallen behind. */
+const JOINED = `version: 1
+name: an added consumer
+defaults: neutral
+run: {from: 2026-01-01 09:00, to: 3s, drain: 3s}
+traffic: {buy: {background: [{from: 0s, to: 3s, rate: 30/s}]}}
+queues: {mail: {partitions: 2, readBy: owner, consumers: 1, serviceTime: 50ms}}
+requests: {buy: {does: [{publish: mail}]}}
+actions: [{set: queues.mail.consumers, to: 2, at: 1s}]
+`;
+
 /** Keys that matter neither on a good day nor in this trouble, by when they do; with a scenario, that is tried. */
 const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "client.busyPause": { when: "busy pages are tried again", text: FULL },
@@ -242,6 +253,8 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "sets.logic.overload.window": { when: "a flood", text: FLOOD },
   "services.front.queue": { when: "its queue is full", text: FULL },
   "services.store.queue": { when: "its queue is full" },
+  "queues.mail.start.takes": { when: "a consumer is added", text: JOINED },
+  "queues.mail.rebalance": { when: "an owner is added", text: JOINED },
   "costs.databaseInstance": { when: "the file has databases" },
   "costs.databaseCore": { when: "the file has databases" },
   reserve: { when: "capacity makes an order" },
