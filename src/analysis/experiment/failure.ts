@@ -2,11 +2,9 @@ import { isOn } from "../../result/figures/budget-figures.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
 import { hasAutoscaling } from "../../scenario/names.ts";
-import { consumersOverride, firstConsumers, queuesByName } from "../../scenario/parts/queues.ts";
 import { type Failure, faultsAt } from "../../scenario/reasoning/failures/catalogue.ts";
 import { requestsInBusiestSecond } from "../../scenario/reasoning/flow/rates.ts";
 import { coarsestScale } from "../../scenario/reasoning/scale/scale-notes.ts";
-import { neededAtPeak } from "../../scenario/reasoning/sheet/needed-consumers.ts";
 import { gapOfFault } from "../../scenario/reasoning/tested/fault-gaps.ts";
 import { partsInUse } from "../../scenario/reasoning/tested/parts-in-use.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
@@ -16,6 +14,7 @@ import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { writtenBudget } from "../../scenario/write/written.ts";
 import { keepingSystem, withoutWrittenFaults } from "./calm.ts";
 import { type PlannedRun, type Runs, secondsText, withBegin } from "./runs.ts";
+import { withoutSurplus } from "./surplus.ts";
 import { type Timing, windowsOf } from "./timing.ts";
 import { lastingUntil } from "./traffic.ts";
 import { budgetsInWindows } from "./window-budgets.ts";
@@ -73,7 +72,7 @@ export function experimentOf(
   const withoutFaults = [
     ...withoutWrittenFaults(runs),
     ...lastingUntil(runs, toMs),
-    ...withoutSurplusConsumers(written),
+    ...withoutSurplus(written),
   ];
   const faults = faultsAt(failure, secondsText(atMs), isRepaired ? secondsText(forMs) : undefined);
   const overrides = mergeOverrides(withoutFaults, [`faults=${flowText(faults)}`]);
@@ -99,14 +98,6 @@ export function experimentOf(
     tooLarge: k < finestK ? tooLargeText(k) : undefined,
   };
 }
-
-/** Overrides that leave out the first consumers which an autoscaler would stop, because not even the peak needs them. */
-const withoutSurplusConsumers = (scenario: Scenario): Overrides =>
-  [...queuesByName(scenario.queues)].flatMap(([name, spec]) => {
-    if (spec.scaling === undefined) return [];
-    const kept = Math.max(spec.scaling.min, neededAtPeak(scenario, name, spec));
-    return kept < firstConsumers(spec) ? `queues.${name}.consumers=${consumersOverride(spec, kept)}` : [];
-  });
 
 /** A run begins a whole number of windows before its failure, so that the failure begins with a window. */
 function startOfRunMs(scenario: Scenario, failureMs: number): number {

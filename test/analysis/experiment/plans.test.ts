@@ -54,6 +54,17 @@ test("A spare is judged at the peak, unless that comes too early.", () => {
   ]);
 });
 
+test.each([
+  ["10", "min: 2", 4],
+  ["10", "min: 6", 6],
+  ["{a: 6, b: 6}", "min: 2", { a: 2, b: 2 }],
+  ["10", "min: 2, down: {select: disabled}", 10],
+])("Of %s servers with %s, a failure meets %j, which the autoscaler keeps.", (servers, keys, kept) => {
+  const scaling = `services.web.scaling={${keys}, max: 20, request: 1, target: 55%}`;
+  const { first } = planOf(SERVER, `services.web.servers=${servers}`, scaling);
+  expect(first.broken.scenario.services?.web?.servers).toEqual(kept);
+});
+
 test("A failure meets no consumers that an autoscaler would have stopped.", () => {
   const consumersWith = (keys: string) => {
     const queue = `queues.jobs={serviceTime: 2ms, consumers: 3, ${keys}}`;
