@@ -63,7 +63,9 @@ export async function printedCheck(
     signal: options.signal ?? new AbortController().signal,
     storesAll: true,
     policy: USUAL_POLICY,
-    announce: async () => {},
+    // A search has many checks, so it only tells what its forecast has left out.
+    announce: async (text, durationMs) =>
+      durationMs === undefined ? undefined : options.onFurtherCost?.(text),
     beginStages: () => {},
     commandOf: () => "",
   });

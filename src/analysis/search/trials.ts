@@ -40,6 +40,8 @@ interface TrialsOptions {
   readonly onStages?: (names: readonly string[]) => void;
   /** Takes the estimate of a capacity plan before its first run, and a forecast of its runs. */
   readonly onEstimate?: (plan: PlanSoFar, plannedRuns: () => PlannedRuns[]) => Promise<void>;
+  /** Called before slow runs that no forecast has counted. */
+  readonly onFurtherCost?: (text: string) => Promise<void>;
   /** Takes the sizes of a capacity plan's purchase as soon as its check has ended. */
   readonly onChecked?: (sizes: Overrides, isRecommended: boolean) => Promise<void>;
   /** Takes what a capacity plan knows so far. */

@@ -1,4 +1,5 @@
 /** Makes the runs that confirm the passes of a whole check. `check/confirmation.ts` has the rules. The trials of a search do without them. */
+
 import { sum } from "d3-array";
 import { asksForGood, type Replication } from "../../result/figures/figure.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
@@ -8,6 +9,7 @@ import { budgetSpan, isMisfit } from "../../scenario/budgets/budget-span.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { InputError } from "../../scenario/input-error.ts";
+import { durationOf } from "../../scenario/reasoning/scale/run-cost.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { levelOf } from "../check/check-report.ts";
 import {
@@ -19,13 +21,14 @@ import {
 } from "../check/confirmation.ts";
 import { Decision } from "../check/decide.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
-import { type Limit, LOOKS } from "../check/limit.ts";
+import { type Limit, LOOKS, REPLICATIONS_MIN } from "../check/limit.ts";
 import { replicate } from "../execute/replicate.ts";
 import type { Window } from "../execute/task.ts";
 import { lastingUntil } from "../experiment/traffic.ts";
+import { LONG_MS, longerRunsText } from "./exact-texts.ts";
 import type { CheckedBudgets, CheckSubject, CheckTerms, CheckVerdict } from "./terms.ts";
 
-interface Confirmation extends Pick<CheckTerms, "looks" | "executor" | "signal"> {
+interface Confirmation extends Pick<CheckTerms, "looks" | "executor" | "signal" | "announce"> {
   readonly scenario: Scenario;
   /** Reads the scenario with further overrides. */
   read(overrides: Overrides): Scenario;
@@ -85,6 +88,9 @@ async function withLongerRuns(checked: CheckedBudgets, setup: Confirmation): Pro
   const { fromMs = scenario.run.begin, toMs: endMs = scenario.run.to } = window;
   const lengthMs = factor * (endMs - fromMs);
   const toMs = fromMs + lengthMs;
+  const usual = { k: scenario.run.scale, ...window, scenario, runs: REPLICATIONS_MIN };
+  const durationMs = factor * durationOf([usual]);
+  if (durationMs >= LONG_MS) await setup.announce(longerRunsText(factor, durationMs), durationMs);
   const decision = new Decision(limitsFor(passes, scenario), LOOKS, { rareSeeds: "none" });
   const { runs, spent } = await runVariant(
     checked,

@@ -1,12 +1,12 @@
-/** What a check says before its runs at 1/1. */
+/** What a check says before its runs at 1/1, and before longer runs. */
 
 import { listText } from "../../result/text/listed.ts";
 import { budgetWords } from "../../result/text/verdict-table.ts";
 import { roughDurationText } from "../../scenario/reasoning/scale/run-cost.ts";
 import type { Verdict } from "../check/check-report.ts";
 
-/** An exact run is long from this processor time on [ms]. */
-const LONG_MS = 45_000;
+/** Further runs are long from this processor time on [ms]. */
+export const LONG_MS = 45_000;
 
 const namesOf = (verdicts: readonly Verdict[]): string =>
   listText([...new Set(verdicts.map(({ id }) => `“${id}”`))]);
@@ -40,3 +40,6 @@ export function exactRunText(
 
 export const disagreementText = (disputed: readonly Verdict[], seedsMax: number): string =>
   `the run at 1/1 does not settle ${namesOf(disputed)}, so the check goes on at 1/1, with at most ${seedsMax} seeds`;
+
+export const longerRunsText = (factor: number, durationMs: number): string =>
+  `the runs end saturated, so the check also makes runs of ${factor} times their length. Expect roughly ${roughDurationText(durationMs)} more on one core`;

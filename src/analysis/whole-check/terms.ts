@@ -25,7 +25,7 @@ export const hasGate = ({ scenario }: Pick<CheckSubject, "scenario">): boolean =
 
 /** Tells the user what a check is doing. */
 export interface Announcer {
-  announce(text: string): Promise<void>;
+  announce(text: string, durationMs?: number): Promise<void>;
   /** Takes the stage that begins, and those that follow it. A *foreseen* stage requests all its runs at its start. */
   beginStages(stages: readonly CheckStage[]): void;
 }

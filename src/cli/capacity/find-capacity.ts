@@ -25,7 +25,7 @@ import type { Context } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import type { FolderStore } from "../files/run-store.ts";
 import { ScenarioWriter } from "../files/scenario-writer.ts";
-import { printCost } from "../print-notes.ts";
+import { printAbout, printCost } from "../print-notes.ts";
 import type { SearchRunsContext } from "../with-runs.ts";
 import type { Delivery } from "./deliver-search.ts";
 import { printEstimate } from "./early-results.ts";
@@ -60,6 +60,10 @@ export async function findCapacity(
       // If this plan is stopped, the purchase of an earlier one must not pass for its result.
       await Promise.all([soFar.written, newWriter().removeEarlier()]);
       if (!context.isQuiet) await printCost(subject.file, plannedRuns(), context);
+    },
+    async onFurtherCost(text) {
+      endProgress();
+      if (!context.isQuiet) await printAbout(subject.file, [text], context);
     },
     async onChecked(sizes, isRecommended) {
       if (sizes.length > 0)

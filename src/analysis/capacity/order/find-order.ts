@@ -73,7 +73,7 @@ export async function findOrder(
     goals: requiredBudgets(best.outcome),
     bill: bill ? { unit: bill.unit, total: bill.total } : null,
     reserve: recommendation.reserve,
-    assumption: recommendation.assumption(),
+    assumption: recommendation.assumption(best.layout),
     failures: failuresRecord(recommendation, extent, rows),
     choices: rows.map((row) => ({
       ...choiceOf(purchases, row, shownSizes, demand),

@@ -13,7 +13,7 @@ import { atLoad } from "../trying.ts";
 import { type Case, type CaseSimulator, PLANNED } from "./cases.ts";
 import type { Arithmetic } from "./estimate/arithmetic.ts";
 import type { Situation } from "./estimate/situations.ts";
-import { TODAY } from "./layout.ts";
+import { type Layout, TODAY } from "./layout.ts";
 
 /** The times in `does`. */
 const OWN_WORK = /^(?:requests|services|databases)\..+\.\d+\.(?:logic|wait)$/;
@@ -58,8 +58,8 @@ export interface Margins {
   readonly less: Case | undefined;
   /** False if the cases change the traffic instead. */
   readonly isOfWork: boolean;
-  /** Null then. It reads the scenario once for each time, which is slow. */
-  assumption(): Order["assumption"];
+  /** The main time of the resource that is busiest with a purchase; null if the cases change the traffic. It is slow. */
+  assumption(bought: Layout): Order["assumption"];
 }
 
 /** More work is a reserve only if the load of each bottleneck grows by at least this share of it. */
@@ -79,9 +79,8 @@ export function marginsOf(read: CaseSimulator["read"], arithmetic: Arithmetic, r
     .filter((demand, i) => i === 0 || arithmetic.loadOf(usual, demand) > 1);
   const [first] = bottlenecks;
   const harder = read(workOverrides(work, 1 + reserve));
-  const isFelt =
-    first !== undefined &&
-    bottlenecks.every((part) => loadGrowth(scenario, harder, part) >= FOLLOWS_MIN * reserve);
+  const follows = (part: Resource) => loadGrowth(scenario, harder, part) >= FOLLOWS_MIN * reserve;
+  const isFelt = first !== undefined && bottlenecks.every(follows);
   const overridesAt = (factor: number) =>
     isFelt
       ? workOverrides(work, factor)
@@ -90,7 +89,12 @@ export function marginsOf(read: CaseSimulator["read"], arithmetic: Arithmetic, r
     more: { kind: "moreWork", overrides: overridesAt(1 + reserve) },
     less: reserve < 1 ? { kind: "lessWork", overrides: overridesAt(1 - reserve) } : undefined,
     isOfWork: isFelt,
-    assumption: () => (isFelt ? mainTimeOf(first, work, read) : null),
+    assumption(bought) {
+      if (!isFelt) return null;
+      const [after] = arithmetic.situationsOf(bought, PLANNED) as [Situation];
+      const busiest = greatest(after.demands.filter(follows), (demand) => arithmetic.loadOf(after, demand));
+      return mainTimeOf(busiest ?? first, work, read);
+    },
   };
 }
 

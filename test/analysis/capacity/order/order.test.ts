@@ -274,6 +274,14 @@ test("A size that the file may not have is no missed budget.", async () => {
   ]);
 });
 
+test("The key input is the time of the component that is busiest after the purchase.", async () => {
+  const order = await orderOf(
+    "services.web.does=[logic: 100ms, call: store]",
+    "services.store={servers: 40, threads: 1, cores: 1, does: [logic: 830ms]}",
+  );
+  expect(order.assumption?.key).toBe("services.store.does.0.logic");
+});
+
 test("If threads wait for a partner, the reserve is for more traffic.", async () => {
   const order = await orderOf(
     "services.web.threads=1",

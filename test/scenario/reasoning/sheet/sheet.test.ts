@@ -93,6 +93,15 @@ test("Sets share the demand, and the sheet says if they go down with their data 
   ]).toEqual([true, undefined, undefined]);
 });
 
+test("Sets whose servers are spread over data centres each lose some of them.", () => {
+  const afterLoss = (name: string, ...overrides: string[]) => {
+    const { afterLoss, needs, has } = byName(sheetWith(...IN_SETS, ...overrides))[name] ?? {};
+    return Number(afterLoss) / (Number(needs) / Number(has));
+  };
+  expect(afterLoss("web, cores")).toBeCloseTo(1);
+  expect(afterLoss("web, cores", "services.web.servers={a: 2, b: 2, c: 2}")).toBeCloseTo(3 / 2);
+});
+
 test("A hot row is busy for its share of the writes, and a carrier for its share of the bytes.", () => {
   const rows = byName(
     sheetWith(
