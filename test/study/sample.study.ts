@@ -42,9 +42,13 @@ test("the sample capacity plan and the picture of its curve are those of the cup
   const folder = kept === undefined ? temporaryFolder() : join(kept, "capacity");
   cpSync(join(ROOT, "test/study/cup-final.yaml"), join(folder, "cup-final.yaml"));
   // The exit code is 3 if today's limit is only an estimate. The recommended file shows that the purchase has passed its check.
-  spawnSync(process.execPath, [join(ROOT, "bin/hongbao.js"), "capacity", "cup-final.yaml", "--quiet"], {
-    cwd: folder,
-  });
+  spawnSync(
+    process.execPath,
+    [join(ROOT, "bin/hongbao.js"), "capacity", "cup-final.yaml", "--full", "--quiet"],
+    {
+      cwd: folder,
+    },
+  );
   const out = join(folder, "reports/cup-final-capacity");
   expect(readdirSync(out)).toContain("cup-final-recommended.yaml");
   await keep(join(out, "report.html"), "capacity.html", (page) =>
