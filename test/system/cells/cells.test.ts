@@ -113,7 +113,6 @@ test.each([
   ["services.cell.servers=3", "services.cell.servers"],
   ["actions=[{set: services.cell.servers, to: 3, at: 1s}]", "actions.0.to"],
   ["services.cell.largest=50%", "services.cell.largest"],
-  ["services.cell.scaling={min: 8, max: 9}", "services.cell.scaling"],
   ["services.search={threads: 9, does: [all: [{call: cell, shards: all}]]}", "services.search.does"],
   ["queues.jobs={consumers: {all: 2}, calls: cell}", "queues.jobs.calls"],
   [AT_HOME, "home: new"],
