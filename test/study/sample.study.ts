@@ -78,7 +78,7 @@ test("the sample of a failed check is that of the README's sale", async () => {
 
 test("the picture of the editor shows the web shop of its tutorial, after the region Main has gone down", async () => {
   const browser = await launch();
-  const viewport = { width: 1280, height: 760 };
+  const viewport = { width: 1440, height: 760 };
   const { page } = await openPage(browser, join(ROOT, "dist/browser/open.html"), { viewport });
   await press(page.getByRole("button", { name: "Web shop" }).first());
   await simulated(page);
