@@ -4,12 +4,11 @@
  */
 import type { Overrides } from "../../result/override-path.ts";
 import { serversWanted } from "../../run/settling/scale-down.ts";
-import { type ServerCounts, totalOf } from "../../scenario/parts/access.ts";
+import { type ServerCounts, serversOverride, totalOf } from "../../scenario/parts/access.ts";
 import { consumersOverride, firstConsumers, queuesByName } from "../../scenario/parts/queues.ts";
 import { busyCores, estimateLoad } from "../../scenario/reasoning/flow/flow.ts";
 import { neededAtPeak } from "../../scenario/reasoning/sheet/needed-consumers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { flowText } from "../../scenario/text/flow-text.ts";
 
 /** Overrides that leave out the first servers and consumers which not even the peak needs. */
 export const withoutSurplus = (scenario: Scenario): Overrides => [
@@ -24,7 +23,7 @@ const withoutSurplusServers = (scenario: Scenario): Overrides =>
     const load = estimateLoad(scenario).services.get(name);
     const kept = load === undefined ? totalOf(servers) : serversWanted(scenario, service, busyCores(load));
     if (kept >= totalOf(servers)) return [];
-    return `services.${name}.servers=${flowText(reducedTo(kept, servers, scaling.min))}`;
+    return `services.${name}.servers=${serversOverride(reducedTo(kept, servers, scaling.min))}`;
   });
 
 /** Each place keeps its share, rounded up, and its own minimum. */

@@ -130,6 +130,10 @@ export function placesOfCells(
   });
 }
 
+/** Whether all servers that a service in sets has in a region are in the data centres of their sets, and so go down with these. */
+export const standsWithSets = (scenario: Scenario, service: ServiceSpec, region: number): boolean =>
+  placesOfCells(scenario, service).every((cell) => cell.region !== region || cell.campus !== undefined);
+
 /** The campuses that may have servers of a service. */
 export const campusesOfService = (scenario: Scenario, service: ServiceSpec): string[] =>
   scenario.regions.flatMap(({ campuses }, region) => {

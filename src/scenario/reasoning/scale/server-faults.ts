@@ -4,7 +4,7 @@ import { hasTrait } from "../../../result/fault-traits.ts";
 import type { Span } from "../../../result/span.ts";
 import { activeFaults } from "../../names.ts";
 import { faultTarget, ofServers } from "../../parts/faults.ts";
-import { placesOfCells, serversPerShard } from "../../places/service-places.ts";
+import { serversPerShard, standsWithSets } from "../../places/service-places.ts";
 import type { Fault, Scenario } from "../../scenario.ts";
 import { isInCells, namedShard } from "../../services/shards.ts";
 import type { ServiceSpec } from "../../services/work.ts";
@@ -67,10 +67,7 @@ function ofLostCampuses({ scenario, service, region }: Target): number[] {
     .map(faultTarget)
     .some(({ to, names }) => to === "campus" && campuses.some((campus) => names.includes(campus)));
   if (!isHit) return [];
-  const isExact =
-    isInCells(service) &&
-    placesOfCells(scenario, service).every((set) => set.region !== region || set.campus !== undefined);
-  if (isExact) return [];
+  if (isInCells(service) && standsWithSets(scenario, service, region)) return [];
   const shards = serversPerShard(scenario, region, service).filter((servers) => servers > 0);
   return ofWholeServers(sum(shards) / campuses.length, shards);
 }

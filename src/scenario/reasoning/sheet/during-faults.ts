@@ -4,7 +4,7 @@ import { sum } from "d3-array";
 import { memberId } from "../../../result/component-id.ts";
 import { hasTrait } from "../../../result/fault-traits.ts";
 import { ofServers } from "../../parts/faults.ts";
-import { namedCampuses, placesOfCells, serversPerShard } from "../../places/service-places.ts";
+import { namedCampuses, serversPerShard, standsWithSets } from "../../places/service-places.ts";
 import type { Fault, Scenario } from "../../scenario.ts";
 import { movedToSet } from "../flow/moved-load.ts";
 import type { StartRates } from "../flow/rates.ts";
@@ -64,13 +64,6 @@ function bandwidthLeft({ kind, name }: Resource, faults: readonly Fault[]): numb
   }, 1);
 }
 
-/** Whether the servers of each set are in several data centres, instead of that of their set. */
-function isSpread(scenario: Scenario, { service: name = "", region }: Resource): boolean {
-  const service = scenario.services?.[name];
-  if (service === undefined) return false;
-  return placesOfCells(scenario, service).some((cell) => cell.region === region && cell.campus === undefined);
-}
-
 /** Servers that stand with their set go down with it, which leaves those of the other sets as they are. */
 function lostWithPlaces(
   scenario: Scenario,
@@ -79,16 +72,16 @@ function lostWithPlaces(
   servers: number,
 ): number {
   if (resource.instance === "primary") return Number(hasNoPrimary(scenario, resource.name, faults));
-  if (resource.isInSets && !isSpread(scenario, resource)) return 0;
-  const lost = lostCampuses(scenario, faults);
+  const { isInSets, region = 0 } = resource;
   const service = scenario.services?.[resource.service ?? ""];
-  const named = service ? namedCampuses(scenario, resource.region ?? 0, service) : [];
+  if (isInSets && (service === undefined || standsWithSets(scenario, service, region))) return 0;
+  const lost = lostCampuses(scenario, faults);
+  const named = service ? namedCampuses(scenario, region, service) : [];
   if (named.length > 0) {
     const total = sum(named, ([, count]) => count);
     const isLost = ([campus]: (typeof named)[number]) => lost.includes(campus);
     // Each set has whole servers, so some set has more than its share in the lost data centre.
-    if (resource.isInSets)
-      return sum(named.filter(isLost), ([, count]) => Math.ceil((count * servers) / total));
+    if (isInSets) return sum(named.filter(isLost), ([, count]) => Math.ceil((count * servers) / total));
     // New servers go to the data centre with the fewest.
     const lostIn = (count: number) =>
       Math.max(
